@@ -40,9 +40,9 @@ for (const [sandbox, subject, raft] of SUBJECTS) {
   test(`${sandbox}: an embed shows the sandbox's subject and its cluster`, async ({ page }) => {
     const frame = await openSandboxed(page, `?sandbox=${sandbox}&autoplay=1`, 760);
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
+    await frame.getByRole("button", { name: "More controls" }).click();
     await frame.getByRole("button", { name: "Whole stack" }).click();
     await expect(frame.getByRole("region", { name: raft, exact: true }).locator(":visible").first()).toBeVisible();
-    await frame.getByRole("button", { name: "More controls" }).click();
     await frame.getByRole("button", { name: "Whole stack" }).click();
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
   });

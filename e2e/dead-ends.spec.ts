@@ -43,7 +43,8 @@ test("a link that asks for the whole stack of such a lock opens its view, with i
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   await member(page, "n2").click();
   await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
-  await openPanel(page, "Servers");
+  await expect((await openPanel(page, "Servers")).getByRole("row", { name: /crashed/ })).toHaveCount(2);
+  await button(page, "More controls").click();
   await expect(button(page, "Partition…")).toBeVisible();
   await pickLock(page, "Fair lock");
   await expectKeys(page, /A’s key/);

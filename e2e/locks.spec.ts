@@ -1,9 +1,10 @@
 /** The Locks page: its servers, and how it stands on a phone. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
-import { member, SEED, openPanel } from "./cluster.ts";
+import { member, SEED, openPanel, virtualTime } from "./cluster.ts";
+import { linkAfter } from "./layout/states.ts";
 import { pickLock } from "./lock-picker.ts";
-import { chooseInMenu, menuItem, section } from "./header.ts";
+import { chooseInMenu, section } from "./header.ts";
 import { variantOf } from "./tiers.ts";
 
 /** Opens the lock sandbox, and chooses a lock in its picker. */
@@ -15,17 +16,30 @@ async function openLab(page: Page, lock: string): Promise<void> {
 test("with Redis, one button crashes the primary", async ({ page }) => {
   await openLab(page, "SET NX PX");
   await expect(page.getByRole("heading", { name: "n1 is the primary" })).toBeVisible();
-  await expect(await menuItem(page, "Crash the leader")).toHaveCount(0);
-  await chooseInMenu(page, "Crash the primary");
+  const crash = page.getByRole("button", { name: /^Crash the/ });
+  await expect(crash).toHaveText(["Crash the primary"]);
+  await crash.click();
   await expect(member(page, "n1")).toHaveAccessibleName("n1: crashed");
-  await expect(await menuItem(page, "Crash the primary")).toBeDisabled();
+  await expect(crash).toBeDisabled();
 });
 
 test("Redlock's servers are independent, so there is no button to crash a leader or primary", async ({ page }) => {
   await openLab(page, "Redlock");
   await expect(page.getByRole("heading", { name: "5 independent servers" })).toBeVisible();
   await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
-  await expect(await menuItem(page, /^Crash the/)).toHaveCount(0);
+  await page.getByRole("button", { name: "More controls" }).click();
+  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
+});
+
+test("an expired key gives its time by the page's clock, which counts from the servers' start in a new lab", async ({
+  page,
+}) => {
+  await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; pause A; at 12")}`);
+  const ending = page.getByText(/^expired at /);
+  const expiredAt = Number(/[\d.]+/.exec(await ending.innerText())?.[0]);
+  // The key lives for 10 s, and the link opens 12 s after the clients have started.
+  expect((await virtualTime(page)) - expiredAt).toBeCloseTo(2, 0);
 });
 
 test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {
@@ -44,7 +58,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   await speed.selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
 
-  await page.getByRole("button", { name: "Show the failure" }).click();
+  await page.getByRole("button", { name: "Show a failure on etcd" }).click();
   await expect(page.getByRole("banner").getByText("The holder pauses: an update is lost")).toBeVisible();
   // The title appears first. The case resets the speed once its cluster has a leader.
   await expect(speed).toHaveValue("1");

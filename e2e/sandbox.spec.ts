@@ -1,7 +1,7 @@
 /** The sandbox among the stories: its addresses, a story that the reader takes part in, and time as it deserves. */
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
-import { pause, shareLink, virtualTime } from "./cluster.ts";
+import { openPanel, pause, shareLink, virtualTime } from "./cluster.ts";
 import { EMBED_FILE, expect, test } from "./harness.ts";
 import { chooseInMenu, menuButton, openMenu, section } from "./header.ts";
 
@@ -44,7 +44,7 @@ test("a lock story counts time from its start, keeps its later events, and repor
   await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible({
     timeout: 30_000,
   });
-  const slider = page.getByRole("slider", { name: "Playback position" });
+  const slider = (await openPanel(page, "Timeline and captions")).getByRole("slider", { name: "Playback position" });
   await slider.press("Home");
   await expect.poll(() => virtualTime(page)).toBe(0);
   await expect(slider.getByTitle("expired")).toHaveCount(1);

@@ -29,7 +29,7 @@ async function writeStory(page: Page, { program, folder }: Installed, saveAs: Re
   try {
     await page.goto(`${await printedAddress(server)}?sandbox=locks`);
     await expect(page.getByRole("heading", { name: /^A holds the lock\. B/ })).toBeVisible();
-    await chooseInMenu(page, "Crash the leader");
+    await page.getByRole("button", { name: "Crash the leader" }).click();
     await expect(page.locator("[data-look=down]")).toBeVisible();
     await chooseInMenu(page, "Annotate");
     await page.getByLabel("Your title").fill("Outage");

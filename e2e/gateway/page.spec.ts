@@ -30,10 +30,11 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   const hungUp = new Promise((resolve) => client.session.on("close", resolve));
   const { id: lease } = await client.call("Lease/LeaseGrant", { ttl: 600 });
   const { key } = await client.call("Lock/Lock", { name: "job", lease });
-  await chooseInMenu(page, "Crash the leader");
+  await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(leader(page)).toHaveAccessibleName(/^n[13]/);
   await expect(page.getByText("Has the lock", { exact: true })).toBeVisible();
   await expect(page.getByRole("rowheader", { name: key })).toBeVisible();
+  await openPanel(page, "Timeline and captions");
   await expect(page.locator("[data-kind=holder]")).toHaveText("job");
 
   await openPanel(page, "Scenes");

@@ -58,8 +58,7 @@ const boxesOf = (page: Page) =>
     all.flatMap((element) => {
       const { top, height } = element.getBoundingClientRect();
       // The page may scroll to a button on a phone, where the playback controls stay at the bottom.
-      const isPinned = document.querySelector("main [aria-label=Playback]")?.parentElement?.contains(element) === true;
-      const scrolled = isPinned ? 0 : (element.closest("main")?.scrollTop ?? 0);
+      const scrolled = element.closest("main [data-kind] > div")?.scrollTop ?? 0;
       const name = element.getAttribute("aria-label")?.replace(/Play$|Pause$|Votes.*/, "") ?? element.tagName;
       return height === 0 ? [] : `${name} at ${Math.round(top + scrolled)}`;
     }),

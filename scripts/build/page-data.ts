@@ -1,5 +1,5 @@
 /** What the page's build records: the stories, and the moment at which the home page and each sandbox open. */
-import type { FirstName } from "../../app/pages/home/first/name.ts";
+import type { FirstName } from "../../app/pages/home/first/route.ts";
 import type { Opening } from "../../app/playback/live/opening.ts";
 import { loadStory, storyNamed } from "../../app/playback/live/stories.ts";
 import {

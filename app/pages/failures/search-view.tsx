@@ -16,7 +16,6 @@ import { recordedCells, withRecorded } from "../../../engine/outcomes.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
-import { Headline } from "../../views/live/sandbox/parts.tsx";
 import { CompareWith, ComparedCards } from "./compare.tsx";
 import { Counterexample } from "./counterexample.tsx";
 import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
@@ -112,7 +111,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
       <div className={css["side"]}>
         <div className={css["conclusion"]}>
           <div role="status">
-            <Headline title={summary ?? messages.headlines.running} />
+            <h2 className={css["headline"]}>{summary ?? messages.headlines.running}</h2>
           </div>
           {picker}
           {driver !== undefined && <Guesses driver={driver} />}

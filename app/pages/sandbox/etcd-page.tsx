@@ -7,8 +7,9 @@ import { STORE_MESSAGES } from "../../views/live/store/messages.ts";
 import { Frame } from "./frame.tsx";
 import type { Panel } from "./panel-state.ts";
 
-const Controls = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Controls }));
-const Subject = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Subject }));
+const Headline = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Headline }));
+const Side = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Side }));
+const Drawing = firstPanel(async () => ({ default: (await import("./etcd-plain.tsx")).Drawing }));
 const ExternalRequestsPanel = lazyPanel(async () => ({
   default: (await import("../../views/live/external/requests-panel.tsx")).ExternalRequestsPanel,
 }));
@@ -39,11 +40,5 @@ export default function EtcdPage() {
       open: true,
       content: <ExternalRequestsPanel />,
     });
-  return (
-    <Frame
-      controls={<Controls hasExternalClients={hasExternalClients} />}
-      subject={<Subject hasExternalClients={hasExternalClients} />}
-      panels={panels}
-    />
-  );
+  return <Frame plain={{ Headline, side: <Side />, drawing: <Drawing /> }} panels={panels} />;
 }

@@ -6,13 +6,10 @@ import { localize } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { runAgain } from "../../playback/live/run-again.ts";
-import { usePlayer, useRunState, useView } from "../../playback/live/use.ts";
-import { crashLeader } from "../../playback/playback.ts";
+import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
-import { leaderKind, leaderOrPrimary } from "../../shared/view/facts.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-import { FAULT_MESSAGES } from "../../views/stage/fault-messages.ts";
 import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import type { Section } from "../../views/header/site-header.tsx";
@@ -120,13 +117,9 @@ function RunItems({
 }) {
   const messages = useMessages(FRAME_MESSAGES);
   const header = useMessages(HEADER_MESSAGES);
-  const faultMessages = useMessages(FAULT_MESSAGES);
   const { diagram } = useMessages(WHY_MESSAGES);
   const [player, session, askWhy] = [usePlayer(), useSession(), useAskWhy()];
   const drawer = usePanelState((state) => state.drawer);
-  // The Raft sandbox has this button in its bar.
-  const kind = useRunState((state) => (subjectOf(state) === "raft" ? "none" : leaderKind(state.view)));
-  const hasLeader = useView(leaderOrPrimary) !== null;
   return (
     <>
       {(["details", "settings"] as const).map((name, i) => (
@@ -144,11 +137,6 @@ function RunItems({
       <button type="button" aria-haspopup="dialog" onClick={() => askWhy()}>
         {diagram}
       </button>
-      {kind === "none" ? null : (
-        <button type="button" disabled={!hasLeader} aria-keyshortcuts="L" onClick={() => crashLeader(player)}>
-          {faultMessages.crashOf[kind]}
-        </button>
-      )}
       <button type="button" onClick={() => void runAgain(player)}>
         {messages.replay}
       </button>

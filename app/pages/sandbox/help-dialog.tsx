@@ -1,33 +1,12 @@
 import type { ReactNode } from "react";
-import type { FlightKind } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { useText } from "../../i18n/use-text.ts";
 import { useRunState } from "../../playback/live/use.ts";
 import { showsLayers } from "../../playback/store/selectors.ts";
-import { GlyphIcon } from "../../views/live/cluster/glyph-icon.tsx";
-import { MarkIcon } from "../../views/live/cluster/mark-icon.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
 import { CLUSTER_MESSAGES } from "../../views/live/cluster/messages.ts";
 import { HELP_MESSAGES } from "./help-messages.ts";
 import css from "./help.module.css";
-
-const KINDS: readonly FlightKind[] = [
-  "vote-request",
-  "pre-vote-request",
-  "vote-granted",
-  "vote-refused",
-  "append",
-  "append-ok",
-  "append-refused",
-  "heartbeat",
-  "heartbeat-ok",
-  "snapshot",
-  "forward",
-  "request",
-  "response",
-];
-const MARKS = ["ring", "term", "volatile", "committed"] as const;
 
 interface Props {
   readonly keys: boolean;
@@ -35,9 +14,8 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** Explains the gestures, keyboard shortcuts and symbols. */
+/** Explains the gestures and the keyboard shortcuts. The picture has its own legend. */
 export default function HelpDialog({ keys, onKeys, onClose }: Props) {
-  const text = useText();
   const messages = useMessages(HELP_MESSAGES);
   const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const hasPicture = useRunState(showsLayers);
@@ -62,7 +40,7 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
           <ul>
             <li>{messages.pointerClick}</li>
             <li>{messages.pointerMenu}</li>
-            {messages[hasPicture ? "inPicture" : "onRing"].map((line) => (
+            {messages[hasPicture ? "inPicture" : "withoutPicture"].map((line) => (
               <li key={line}>{line}</li>
             ))}
           </ul>
@@ -82,26 +60,6 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
           </dl>
           <Check label={messages.keysOn} checked={keys} onChange={onKeys} />
         </Part>
-        {/* The picture has its own legend. */}
-        {!hasPicture && (
-          <Part title={messages.marks}>
-            <ul className={css["marks"]}>
-              {KINDS.map((kind) => (
-                <li key={kind}>
-                  <GlyphIcon kind={kind} /> {text(`flight.${kind}`)}
-                </li>
-              ))}
-              <li>
-                <GlyphIcon kind="lost" /> {messages.mark.lost}
-              </li>
-              {MARKS.map((mark) => (
-                <li key={mark}>
-                  <MarkIcon mark={mark} /> {messages.mark[mark]}
-                </li>
-              ))}
-            </ul>
-          </Part>
-        )}
       </div>
       <p>
         <a href="LICENSES.txt" target="_blank">

@@ -4,7 +4,7 @@ import LatestEvents from "../../views/live/panels/latest-events.tsx";
 import Timeline from "../../views/live/timeline/timeline.tsx";
 import css from "./drawer.module.css";
 
-/** The picture's bar has only two bands, so the lanes and the latest event are in the drawer. */
+/** The bar has only two bands, so the lanes and the latest event are in the drawer. */
 export default function TimelinePanel() {
   // Raft only stands in for ZooKeeper's protocol, so its events are left out there.
   const showsRaft = useView(picturedIn) !== "zookeeper";

@@ -1,7 +1,7 @@
 /** Adds the panels that all sandbox pages share. In each drawer they follow the page's own panels. */
 import { useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
-import { showsLayers, subjectOf } from "../../playback/store/selectors.ts";
+import { subjectOf } from "../../playback/store/selectors.ts";
 import { runsRaft } from "../../shared/view/facts.ts";
 import { usePlayer, useView, useRunState } from "../../playback/live/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
@@ -30,7 +30,6 @@ export function usePanels(own: readonly Panel[]): readonly Panel[] {
   const frame = useMessages(FRAME_MESSAGES);
   const subject = useRunState(subjectOf);
   const { timeline } = useMessages(LIVE_MESSAGES);
-  const hasPicture = useRunState(showsLayers);
   const raft = useView(runsRaft);
   const broken = useView(({ violation }) => violation !== null);
   const messages = (
@@ -39,9 +38,7 @@ export function usePanels(own: readonly Panel[]): readonly Panel[] {
     </>
   );
   const panels: readonly Panel[] = [
-    ...(hasPicture
-      ? [{ id: "timeline", drawer: "details", title: timeline, content: <TimelinePanel /> } as const]
-      : []),
+    { id: "timeline", drawer: "details", title: timeline, content: <TimelinePanel /> },
     { id: "scenes", drawer: "details", title: frame.tabScenes, open: true, content: <ScenesPanel /> },
     ...own,
     { id: "cases", drawer: "details", title: frame.tabCases, content: <RuleCases /> },

@@ -28,8 +28,8 @@ export interface TimeAxis extends TimeSpan {
   readonly breaks: readonly Micros[];
 }
 
-export interface PlacedBand {
-  readonly band: LaneBand;
+export interface PlacedBand<Band = LaneBand> {
+  readonly band: Band;
   readonly x: number;
   readonly width: number;
   /** The label's width. It ends where the next label begins, and of two that begin together the later band's is shown. */
@@ -55,7 +55,11 @@ export function playbackAxis(timeScale: TimeScale, left: number, width: number):
 }
 
 /** Drops the bands that are outside the axis, and clips the others to it. */
-export function layoutLane(bands: readonly LaneBand[], axis: TimeAxis, minWidth = 0): PlacedBand[] {
+export function layoutLane<Band extends Omit<LaneBand, "kind" | "label"> & Partial<LaneBand>>(
+  bands: readonly Band[],
+  axis: TimeAxis,
+  minWidth = 0,
+): PlacedBand<Band>[] {
   const placed = bands
     .filter(({ from, to }) => to > axis.from && from < axis.to)
     .map((band) => {

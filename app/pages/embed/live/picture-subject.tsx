@@ -1,70 +1,12 @@
-/** The whole stack in an embed. The picture's own bar takes the place of the embed's. */
-import { showStack } from "../../../playback/live/stack.ts";
-import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
-import { HasDrawers } from "../../../shared/ui/show-panel.ts";
-import { useSize } from "../../../shared/ui/use-size.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
-import { ViewSwitch } from "../../../views/live/sandbox/view-switch.tsx";
-import { heightAround, heightFor } from "../../../views/live/stack/picture/measures.ts";
-import PictureView from "../../../views/live/stack/picture/view.tsx";
-import { useRuler } from "../../../views/stage/stack/picture/use-ruler.ts";
-import { registerHeight } from "../../../views/stage/stack/register/layout.ts";
-import { FullPageLink, useTitle } from "../frame.tsx";
+import type { FrameProps } from "../../../views/live/stack/picture/headline-row.tsx";
+import { PictureView } from "../../../views/live/stack/picture/view.tsx";
 import { canType } from "../options.ts";
-import { useFrame, useShows } from "../state.ts";
-import { fullPagePath } from "./model.ts";
-import css from "./running.module.css";
-import { StageViewport } from "../viewport.tsx";
-import { PlayButton } from "./play-button.tsx";
+import { useFrame } from "../state.ts";
 
 const EtcdStack = lazyPanel(() => import("../../../views/live/stack/etcd/live-etcd.tsx"));
 
-export default function PictureSubject({ hasTransport }: { readonly hasTransport: boolean }) {
-  const player = usePlayer();
-  const options = useFrame((frame) => frame.options);
-  const title = useTitle();
-  const playing = useRunState((state) => state.playing);
-  const members = useView(({ memberIds }) => memberIds.length);
-  const hasTerminals = useView(({ lab }) => lab === null);
-  const hasRegister = useView(({ register }) => register !== null);
-  const isExercise = useRunState(({ spec }) => spec.config.initialLogs !== undefined);
-  const [measure, size] = useSize();
-  const width = size?.width ?? innerWidth;
-  const height = hasRegister
-    ? heightAround(width, (inner) => registerHeight(inner, { members, clients: 1, isLive: true, isExercise }))
-    : heightFor(width, members, hasTerminals);
-  const { act = "all" } = options;
-  const canAct = act === "all";
-  const hasLink = useShows("open");
-  const ruler = useRuler();
-  const aside = {
-    width: ruler.roomFor(title, { size: 13, weight: 700 }),
-    content: (
-      <p className={css["title"]} aria-hidden>
-        {title}
-      </p>
-    ),
-  };
-  const more = (canAct || hasLink) && (
-    <>
-      {canAct && <ViewSwitch onChange={(isStack) => showStack(player, isStack)} />}
-      <FullPageLink path={fullPagePath(options)} />
-    </>
-  );
-  return (
-    <StageViewport grows isStack inert={false} height={height}>
-      <HasDrawers value={false}>
-        <div ref={measure} className={css["picture"]}>
-          <PictureView
-            isEmbed
-            typing={canType(options) ? "allowed" : "none"}
-            {...{ canAct, more, EtcdStack }}
-            aside={useShows("title") ? aside : null}
-            hasTimeline={useShows("timeline") && act !== "none"}
-            transport={hasTransport ? undefined : <PlayButton playing={playing} />}
-          />
-        </div>
-      </HasDrawers>
-    </StageViewport>
-  );
+export default function PictureSubject(frame: FrameProps) {
+  const typing = useFrame(({ options }) => (canType(options) ? "allowed" : "none"));
+  return <PictureView {...frame} {...{ typing, EtcdStack }} />;
 }

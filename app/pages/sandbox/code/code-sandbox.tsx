@@ -10,6 +10,7 @@ import { useSelectedClient } from "../../../views/live/debugger/selection.ts";
 import { closeDebugger, setOwnBreakpoints, useSession } from "../../../views/live/debugger/session.ts";
 import { useClients, usePositionOf } from "../../../views/live/debugger/use-clients.ts";
 import { LockStage } from "../../../views/live/lock/stage.tsx";
+import { LockHeadline } from "../../../views/live/plain/lock-headline.tsx";
 import { listingId } from "../../../views/live/panels/code/listings.ts";
 import { type LabSpec, refusalIn, STARTING, useSearch } from "../../failures/search.ts";
 import { endIdleWorkers, repeatTrial } from "../../failures/worker.ts";
@@ -70,19 +71,19 @@ export default function CodeSandbox({ source, panels, onCard, onBack }: Props) {
     void (found && watch(player, found).catch((error: unknown) => player.reportError(error)));
   const onAction = ({ line, title }: LineNote): void =>
     onWatch(mistakes[notes.findIndex((note) => note.line === line && note.title === title)]);
-  const controls = (
+  const side = (
     <>
       <Toolbar {...{ program, source, onBack }} current={spec?.config.lab.source} />
       <Workbench {...{ program, source, notes, onAction }} />
     </>
   );
-  const subject = (
+  const drawing = (
     <div className={css["subject"]} data-leads={runLeads ? "" : undefined}>
       <VerdictStrip {...{ card, diagnosis, onCard, onWatch }} pass={spec ? singles : outcome ? null : STARTING} />
       <LockStage />
     </div>
   );
-  return <Frame isWide {...{ controls, subject, panels }} />;
+  return <Frame plain={{ Headline: LockHeadline, side, drawing, isWide: true }} panels={panels} />;
 }
 
 async function watch(player: LivePlayback, found: FoundMistake | FoundLimit): Promise<void> {

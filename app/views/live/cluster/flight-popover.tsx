@@ -51,8 +51,8 @@ function FlightFields({ flight }: { readonly flight: Flight }) {
   const rows: (readonly [string, string])[] = [];
   if (flight.term > 0) rows.push([messages.flightTerm, String(flight.term)]);
   rows.push([messages.flightSent, seconds(flight.sentAt - origin)]);
-  rows.push([messages.flightArrives, arrivalText(language, flight, origin)]);
-  if (flight.lost !== null) rows.push([messages.flightLost, text(`flight.lost.${flight.lost}`)]);
+  if (flight.lost === null) rows.push([messages.flightArrives, arrivalText(language, flight, origin)]);
+  else rows.push([messages.flightLost, text(`flight.lost.${flight.lost}`)]);
   if (flight.entryCount > 0) rows.push([messages.flightEntriesLabel, String(flight.entryCount)]);
   if (flight.copyOf !== null) rows.push([messages.flightCopyOf, `#${flight.copyOf}`]);
   for (const [name, value] of Object.entries(flight.figures)) {

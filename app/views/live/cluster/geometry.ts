@@ -1,4 +1,4 @@
-/** Lays out a live run's ring in CSS pixels, from its size and its processes. */
+/** Lays out the ring of a live run's exported image in CSS pixels, from its size and its processes. */
 import { type Point, ringPoints } from "../../stage/cluster/ring.ts";
 
 export type { Point };
@@ -27,8 +27,6 @@ export interface StageLayout {
   readonly area: StageBox;
   /** Empty unless the cluster is partitioned. */
   readonly grounds: readonly PartitionArea[];
-  /** Set while members are animating to new positions. */
-  readonly moving?: true;
   /** The radius of a member's circle, inside its timer. */
   readonly disc: number;
   readonly places: ReadonlyMap<string, NodePosition>;
@@ -39,11 +37,6 @@ export const TILE = 26;
 
 /** A tile is square, unless its client has a long name. */
 export const tileWidth = (id: string): number => (id.length <= 3 ? TILE : 8 * id.length + 8);
-
-/** A member's diameter, including its timer. */
-export function diameterOf({ disc, scale }: StageLayout): number {
-  return 2 * (disc + 8 * scale);
-}
 
 /** An ellipse of members, above rows of client tiles. */
 export function layoutRing(
@@ -94,30 +87,4 @@ export function ellipseIn(count: number, { x, y, width, height }: StageBox): rea
 
 export function rimOf(disc: number, scale: number): number {
   return disc + 12 * scale;
-}
-
-/** The line between the edges of two nodes, shifted to the right by `aside`. */
-export function lane(from: NodePosition, to: NodePosition, aside: number): { readonly a: Point; readonly b: Point } {
-  const dx = to.x - from.x;
-  const dy = to.y - from.y;
-  const length = Math.hypot(dx, dy) || 1;
-  const ux = dx / length;
-  const uy = dy / length;
-  const ox = -uy * aside;
-  const oy = ux * aside;
-  const start = Math.min(from.rim, length / 2);
-  const end = Math.min(to.rim, length / 2);
-  return {
-    a: { x: from.x + ux * start + ox, y: from.y + uy * start + oy },
-    b: { x: to.x - ux * end + ox, y: to.y - uy * end + oy },
-  };
-}
-
-export interface Pair {
-  readonly a: string;
-  readonly b: string;
-}
-
-export function pairsOf(ids: readonly string[]): readonly Pair[] {
-  return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => ({ a, b })));
 }

@@ -1,10 +1,9 @@
 /**
- * The icon of each message kind, distinguished by shape as well as colour. The canvas, the help dialog and the message
- * list share these paths, which fit a 20 × 20 box centred on the origin.
+ * The icon of each message kind, distinguished by shape as well as colour. The message list and the "Why?" diagram
+ * share these paths, which fit a 20 × 20 box centred on the origin.
  */
 import type { FlightKind } from "../../../../engine/index.ts";
 import type { ColorToken } from "../../../shared/styles/color-tokens.ts";
-import type { Palette } from "../../../shared/ui/palette.ts";
 
 export interface GlyphStroke {
   readonly d: string;
@@ -83,64 +82,3 @@ export const LOST: readonly GlyphStroke[] = [
   { d: BOX, paint: "dashed", ink: "ink-3" },
   { d: CROSS, paint: "line", ink: "danger" },
 ];
-
-const LINE_WIDTH = 1.7;
-const DASH = [2.4, 2.4];
-const NO_DASH: number[] = [];
-const paths = new Map<string, Path2D>();
-
-function pathOf(d: string): Path2D {
-  const known = paths.get(d);
-  if (known !== undefined) return known;
-  const made = new Path2D(d);
-  paths.set(d, made);
-  return made;
-}
-
-/** Draws at the context's origin. */
-export function drawGlyph(context: CanvasRenderingContext2D, strokes: readonly GlyphStroke[], palette: Palette): void {
-  for (const { d, paint, ink } of strokes) {
-    const path = pathOf(d);
-    if (paint === "solid") {
-      context.fillStyle = palette[ink];
-      context.fill(path);
-      continue;
-    }
-    if (paint !== "line") {
-      context.fillStyle = palette.paper;
-      context.fill(path);
-    }
-    context.strokeStyle = palette[ink];
-    context.lineWidth = LINE_WIDTH;
-    context.setLineDash(paint === "dashed" ? DASH : NO_DASH);
-    context.stroke(path);
-  }
-}
-
-/** Draws one square per entry in its term's colour, centred on the context's origin. */
-export function drawEntries(
-  context: CanvasRenderingContext2D,
-  terms: readonly number[],
-  count: number,
-  palette: Palette,
-): void {
-  const shown = terms.slice(0, ENTRIES_SHOWN);
-  const side = shown.length > 3 ? 8 : 10;
-  const step = side + 1.5;
-  const left = (-shown.length * step) / 2;
-  context.setLineDash(NO_DASH);
-  context.lineWidth = 1.2;
-  context.strokeStyle = palette["leading-ink"];
-  shown.forEach((term, i) => {
-    context.fillStyle = palette.series(term);
-    context.fillRect(left + i * step, -side / 2, side, side);
-    context.strokeRect(left + i * step, -side / 2, side, side);
-  });
-  if (count > shown.length) {
-    context.fillStyle = palette["ink-2"];
-    context.fillRect(left + shown.length * step + 1, side / 2 - 2, 2, 2);
-    context.fillRect(left + shown.length * step + 4, side / 2 - 2, 2, 2);
-  }
-}
-
-const ENTRIES_SHOWN = 5;

@@ -1,14 +1,12 @@
-/** UI state shared by the stage and the panels: the hovered or opened message, the open menu and the write target. */
+/** UI state shared by the stage and the panels: the open menu and the write target. */
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { MessageId, ProcessId, RunId } from "../../../../engine/index.ts";
+import type { ProcessId, RunId } from "../../../../engine/index.ts";
 import { useRunId } from "../../../playback/live/use.ts";
 import type { Point } from "../../stage/cluster/ring.ts";
 
 /** Positions are relative to the window, in CSS pixels. */
 export interface StageInteraction {
-  readonly pointedAt: MessageId | null;
-  readonly opened: (Point & { readonly message: MessageId }) | null;
   readonly menu: (Point & { readonly member: ProcessId; readonly byKey: boolean }) | null;
   /** The member that the write field sends to. Null means the leader. */
   readonly writeThrough: ProcessId | null;
@@ -22,8 +20,6 @@ export function interactionOf(runId: RunId): StoreApi<StageInteraction> {
   const known = stores.get(runId);
   if (known !== undefined) return known;
   const made = createStore<StageInteraction>(() => ({
-    pointedAt: null,
-    opened: null,
     menu: null,
     writeThrough: null,
     writeFocusCount: 0,

@@ -17,26 +17,13 @@ import { ACTION_MESSAGES } from "./action-messages.ts";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import { loadMenu } from "./open-menu.tsx";
 
-interface Props {
-  readonly id: ProcessId;
-  /** The centre and the diameter on the ring, in pixels. Without them the member is small, and in the flow. */
-  readonly left?: number;
-  readonly top?: number;
-  readonly width?: number;
-  /** Whether the member is inside the lasso that is being drawn. */
-  readonly caught?: boolean;
-  /** Whether a click only ends a long press or a drawn path. */
-  readonly swallowsClick?: () => boolean;
-}
-
-export const Member = memo(function Member({ id, caught = false, swallowsClick, ...place }: Props) {
+export const Member = memo(function Member({ id }: { readonly id: ProcessId }) {
   const lang = useLang();
   const messages = CLUSTER_MESSAGES[lang];
   const player = usePlayer();
   const member = useMemberModel(id);
   const panic = useView((view) => view.members.get(id)?.panic?.message);
-  // On the ring, `SlowMarks` has room for the fsync time too.
-  const isSlow = useView(({ slow }) => slow.disks.some((disk) => disk.id === id)) && place.width === undefined;
+  const isSlow = useView(({ slow }) => slow.disks.some((disk) => disk.id === id));
   const { name, command } = clickOn({ id, liveness: useView(livenessOf(id)) });
   const isBusy = useRunState(isWaiting(command));
   const openMenu = (event: MouseEvent | KeyboardEvent): void => {
@@ -48,21 +35,19 @@ export const Member = memo(function Member({ id, caught = false, swallowsClick, 
       "clientX" in event && (event.clientX !== 0 || event.clientY !== 0)
         ? { x: event.clientX, y: event.clientY, byKey: false }
         : { x: x + width / 2, y: y + height / 2, byKey: true };
-    interactionOf(player.runId).setState({ menu: { member: id, ...at }, pointedAt: null });
+    interactionOf(player.runId).setState({ menu: { member: id, ...at } });
   };
   return (
     <MemberButton
       member={isSlow ? { ...member, note: messages.slowDisk } : member}
       data-slow={isSlow ? "" : undefined}
       timerRef={useTimer(id)}
-      small={place.width === undefined}
-      style={place}
-      title={panic ?? (place.width === undefined ? member.label : undefined)}
-      data-caught={caught ? "" : undefined}
+      small
+      title={panic ?? member.label}
       aria-description={ACTION_MESSAGES[lang].memberHint(faultLabel(name, lang))}
       aria-haspopup="menu"
       aria-busy={isBusy}
-      onClick={() => swallowsClick?.() === true || void player.dispatch(command)}
+      onClick={() => void player.dispatch(command)}
       onFocus={() => void loadMenu()}
       onContextMenu={openMenu}
       onKeyDown={(event) => isMenuKey(event) && openMenu(event)}

@@ -41,7 +41,7 @@ export default function ConsolePanel() {
             {terminalName(one.id)}
           </Button>
         ))}
-        <NewTerminal isSpelledOut={busy} onOpened={switchTo} />
+        {!isUnused && <NewTerminal isSpelledOut={busy} onOpened={switchTo} />}
         <span />
         {!isUnused && !busy && <Endpoint console={console} />}
         {!isUnused && <FaultMenu client={id} />}

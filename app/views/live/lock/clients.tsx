@@ -11,8 +11,9 @@ import { useQuestion } from "../debugger/use-clients.ts";
 import { ClientCard } from "../../stage/lock/client-card.tsx";
 import { tileStateOf } from "../../stage/lock/tile-state.ts";
 import { Tiles } from "../../stage/lock/tiles.tsx";
+import { Glyph } from "../../stage/stack/picture/glyph.tsx";
 import { STORY_MESSAGES } from "../../stage/words/messages.ts";
-import { cardModel, type ClientRow, statusText } from "../../stage/lock/card-model.ts";
+import { cardModel, type ClientRow, hasLock, statusText } from "../../stage/lock/card-model.ts";
 import { FaultButton, MenuButton } from "./client-buttons.tsx";
 import { clientFault } from "./client-fault.ts";
 import css from "./clients.module.css";
@@ -53,6 +54,7 @@ export function Client({ lab, account, row, terms, isNamed, isStacked }: CardPro
     .join(messages.space);
   const position = (
     <p className={css["position"]}>
+      {hasLock(lab) && card.isTrue !== undefined && <Glyph name="lock" />}
       <span data-fault={fault === null ? undefined : ""}>
         {trouble ? <b>{trouble}</b> : <ClientPosition id={id} />}
       </span>

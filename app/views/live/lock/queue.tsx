@@ -10,7 +10,8 @@ import {
 } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer, useView } from "../../../playback/live/use.ts";
+import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
+import { originOf } from "../../../playback/store/selectors.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import type { LockRow } from "../../../shared/view/lock-facts.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
@@ -104,6 +105,7 @@ export function lostHoldOf({ held, goal }: LabView, client: LabClientView | null
 
 function LostEntry({ lab, row: { client }, system }: Pick<Props, "lab" | "system"> & { readonly row: LockRow }) {
   const [{ seconds }, messages, { endings }] = [useLanguage(), useMessages(LOCK_MESSAGES), useMessages(LANE_MESSAGES)];
+  const origin = useRunState(originOf);
   const hold = lostHoldOf(lab, client);
   if (hold === undefined || client === null) return null;
   const terms = messages.systems[system];
@@ -124,7 +126,7 @@ function LostEntry({ lab, row: { client }, system }: Pick<Props, "lab" | "system
         </p>
       )}
       <p className={css["ending"]}>
-        {messages.endedAt(endings[hold.ending ?? "deleted"], seconds((hold.to ?? 0) - lab.startsAt, 1))}
+        {messages.endedAt(endings[hold.ending ?? "deleted"], seconds((hold.to ?? 0) - origin, 1))}
       </p>
     </li>
   );

@@ -4,7 +4,7 @@ import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { labelOf, type Labels } from "../../../shared/link/labels.ts";
 import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
-import css from "./raft.module.css";
+import css from "./tally.module.css";
 import {
   explainGrants,
   explainIgnoredElection,

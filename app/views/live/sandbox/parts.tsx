@@ -1,16 +1,6 @@
-/** The building blocks of a sandbox page. */
+/** The card around the drawing of a lock or a store. */
 import type { ReactNode } from "react";
 import css from "./sandbox.module.css";
-
-/** Says what is true now. It starts the left column. */
-export function Headline({ title, children }: { readonly title: ReactNode; readonly children?: ReactNode }) {
-  return (
-    <div className={css["headline"]}>
-      <h2>{title}</h2>
-      {children === undefined ? null : <p>{children}</p>}
-    </div>
-  );
-}
 
 interface CardProps {
   readonly title: string;

@@ -5,21 +5,21 @@ import { useRunState } from "../../../playback/live/use.ts";
 import { shownView } from "../../../playback/store/selectors.ts";
 import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
 import type { Typing } from "./etcd/terminals/offers.ts";
-import type { StackProps } from "./picture/column.tsx";
+import type { FrameProps } from "./picture/headline-row.tsx";
 
 const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
 
 /** Each loads with its first run. */
-const STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<StackProps>>> = {
+const STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<FrameProps>>> = {
   register: firstPanel(() => import("./register/live-register.tsx")),
   redis: lazyPanel(() => import("./redis/live-redis.tsx")),
   zookeeper: lazyPanel(() => import("./zookeeper/live-zookeeper.tsx")),
 };
 
-export interface LayersProps extends StackProps {
+export interface LayersProps extends FrameProps {
   readonly typing: Typing;
   /** The home page opens on etcd, and so includes its picture. An embed loads it only for a run that needs it. */
-  readonly EtcdStack: ComponentType<StackProps>;
+  readonly EtcdStack: ComponentType<FrameProps>;
 }
 
 export function Layers({ typing, EtcdStack, ...props }: LayersProps) {

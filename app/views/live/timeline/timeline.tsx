@@ -22,8 +22,7 @@ const LABELLED_LANE = 15;
 const STACK_LANE = 12.5;
 
 export default function Timeline() {
-  const { lang } = useLanguage();
-  const label = useRunState(showsLayers) ? TIMELINE_MESSAGES[lang].timelineLanes : undefined;
+  const label = TIMELINE_MESSAGES[useLanguage().lang].timelineLanes;
   return (
     <Scrubber className={css["timeline"]} label={label}>
       {(plot) => <Lanes {...plot} />}

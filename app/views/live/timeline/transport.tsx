@@ -26,11 +26,8 @@ import css from "./transport.module.css";
 
 const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/100", 0.0333: "1/30", 0.1: "1/10" };
 
-/**
- * The playback controls: play, pause, step and speed, with the current time.
- * @param isStacked the speed stands under the clock
- */
-export function Transport({ isStacked = false }: { readonly isStacked?: boolean }) {
+/** The playback controls: play, pause, step and speed, with the current time. */
+export function Transport() {
   const { text } = useLanguage();
   const messages = useMessages(TIMELINE_MESSAGES);
   const player = usePlayer();
@@ -56,7 +53,7 @@ export function Transport({ isStacked = false }: { readonly isStacked?: boolean 
     />
   );
   return (
-    <section className={css["transport"]} aria-label={messages.label} data-stacked={isStacked ? "" : undefined}>
+    <section className={css["transport"]} aria-label={messages.label}>
       <Button
         square
         disabled={!open}
@@ -81,20 +78,12 @@ export function Transport({ isStacked = false }: { readonly isStacked?: boolean 
       >
         <Icon name="forward" />
       </Button>
-      {isStacked ? (
-        <div className={css["time"]} data-paced={pace === null ? undefined : ""}>
-          <Clock />
-          <Masked text={pace ?? speedText(speed)}>{choice}</Masked>
-        </div>
-      ) : (
-        <>
-          <Clock />
-          {choice}
-        </>
-      )}
+      <div className={css["time"]} data-paced={pace === null ? undefined : ""}>
+        <Clock />
+        <Masked text={pace ?? speedText(speed)}>{choice}</Masked>
+      </div>
       {hasStopped ? <Button onClick={() => void runAgain(player)}>{messages.again}</Button> : past && <PresentButton />}
       {isStarting && <b role="status">{messages.starting}</b>}
-      {pace !== null && !isStacked && <span className={css["pace"]}>{pace}</span>}
     </section>
   );
 }
@@ -125,10 +114,7 @@ function Clock() {
   useEffect(() => {
     const write = (): void => {
       const { at } = readRunState(player.runId).view;
-      if (shown.current === null) return;
-      const seconds = (at - origin) / SECOND;
-      writeText(shown.current, language.number(seconds, 3));
-      shown.current.parentElement?.toggleAttribute("data-long", seconds >= 100);
+      if (shown.current !== null) writeText(shown.current, language.number((at - origin) / SECOND, 3));
     };
     write();
     return playing ? onRefresh(write) : player.onFrame(write);

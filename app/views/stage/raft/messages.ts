@@ -10,9 +10,6 @@ export const RAFT_MESSAGES = defineMessages({
       `${id} needs ${count === 1 ? "one more pre-vote" : `${count} more pre-votes`} to run for term ${term}.`,
     tooFewVotes: (id: string, term: number) => `${id} has too few votes to lead term ${term}.`,
     repairs: (id: string, term: number) => `${id} leads term ${term} and repairs the logs.`,
-    hint: "Click a member to crash it, or right-click it for more faults. Its ring is its election timer.",
-    touchHint: "Tap a member to crash it; hold it for more. Its ring is its election timer.",
-    serverHint: "Click a server to crash it. Circle servers to partition them.",
 
     chooseFirst: "Choose who times out first.",
     votes: "Votes",
@@ -56,7 +53,6 @@ export const RAFT_MESSAGES = defineMessages({
     toAnyone: "No leader: the client will try any member",
     writes: "writes",
     candidate: (pre: boolean): string => (pre ? "pre-candidate" : "candidate"),
-    opening: "Starting the cluster…",
     logTable: "Log indexes",
     logLost: (words: string, count: number, all: number) =>
       `“${words}” is on ${count} of ${all}, and will never commit: another entry is committed at its index.`,
@@ -70,7 +66,6 @@ export const RAFT_MESSAGES = defineMessages({
     logColumnValue: "Value",
     logColumnSnapshot: "Snapshot",
     logUpTo: (index: number) => `to ${index}`,
-    rewound: "rewound",
   },
   zh: {
     stop: "。",
@@ -79,9 +74,6 @@ export const RAFT_MESSAGES = defineMessages({
     needsPreVotes: (id, count, term) => `${id} 还差 ${count} 张预投票才能竞选任期 ${term}。`,
     tooFewVotes: (id, term) => `${id} 的票数不足以领导任期 ${term}。`,
     repairs: (id, term) => `${id} 领导任期 ${term}，正在修复日志。`,
-    hint: "点击成员使其宕机，右键查看更多操作。外圈是它的选举计时器。",
-    touchHint: "轻触成员使其宕机，长按查看更多操作。外圈是它的选举计时器。",
-    serverHint: "点击服务器使其宕机。圈住服务器可制造分区。",
 
     chooseFirst: "请选择谁最先超时。",
     votes: "选票",
@@ -123,7 +115,6 @@ export const RAFT_MESSAGES = defineMessages({
     toAnyone: "没有领导者：客户端会尝试任意成员",
     writes: "写入",
     candidate: (pre) => (pre ? "预候选者" : "候选者"),
-    opening: "正在启动集群…",
     logTable: "日志索引",
     logLost: (words, count, all) =>
       `“${words}”在 ${all} 台中的 ${count} 台上，但永远不会提交：同一索引已提交了别的条目。`,
@@ -136,6 +127,5 @@ export const RAFT_MESSAGES = defineMessages({
     logColumnValue: "值",
     logColumnSnapshot: "快照",
     logUpTo: (index) => `到 ${index}`,
-    rewound: "过去的时刻",
   },
 });

@@ -5,7 +5,7 @@ import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
-import rowCss from "../../stage/timeline/bar-bands.module.css";
+import { BandRow } from "../../stage/timeline/band-row.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import { evenScale } from "../timeline/even-scale.ts";
 import { Playhead } from "../timeline/playhead.tsx";
@@ -17,6 +17,9 @@ const LETTER = 7;
 
 const lettersIn = (text: string): number => text.replaceAll(/\p{sc=Han}/gu, "xx").length;
 
+const nameOf = (wordings: readonly string[], _left: number, width: number): string | undefined =>
+  wordings.find((text) => (lettersIn(text) + 1.5) * LETTER < width);
+
 /** @param children the controls that lie over the bands */
 export function Bands({ children }: { readonly children: (scale: TimeScale) => ReactNode }) {
   const { lang } = useStoryStrings();
@@ -26,25 +29,13 @@ export function Bands({ children }: { readonly children: (scale: TimeScale) => R
   const waits = useReplayState(isAsking);
   const scale = useMemo(() => evenScale(timeScale), [timeScale]);
   const rows = useMemo(() => storyBands(replay, lang), [replay, lang]);
-  const { xOf } = playbackAxis(scale, 0, size?.width ?? 0);
+  const whole = playbackAxis(scale, 0, size?.width ?? 0);
   // While the story waits for the reader, the rest of the replay is not what will happen.
-  const end = useReplayState(({ at }) => (waits ? Math.round(xOf(at)) : Infinity));
+  const axis = { ...whole, to: useReplayState(({ at }) => (waits ? at : whole.to)) };
   return (
     <div ref={measure} className={css["bands"]} data-bands="">
       {rows.map((bands, row) => (
-        <div key={row} className={rowCss["row"]} aria-hidden>
-          {bands.map(({ from, to, look, wordings }, i) => {
-            const left = xOf(from);
-            const width = Math.min(end, xOf(to)) - left;
-            return (
-              width > 0 && (
-                <span key={i} data-band={look} style={{ left, width: Math.max(2, width - 1) }}>
-                  {wordings.find((text) => (lettersIn(text) + 1.5) * LETTER < width)}
-                </span>
-              )
-            );
-          })}
-        </div>
+        <BandRow key={row} {...{ bands, axis, nameOf }} />
       ))}
       <Playhead scale={scale} />
       {children(scale)}

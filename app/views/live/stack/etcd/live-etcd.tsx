@@ -1,7 +1,7 @@
-import type { StackProps } from "../picture/column.tsx";
+import type { FrameProps } from "../picture/headline-row.tsx";
 import { LockStack } from "../picture/lock-stack.tsx";
 import { LIVE_ETCD } from "./system.ts";
 
-export default function EtcdStack(props: StackProps) {
+export default function EtcdStack(props: FrameProps) {
   return <LockStack {...props} system={LIVE_ETCD} />;
 }

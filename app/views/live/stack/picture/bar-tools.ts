@@ -13,6 +13,10 @@ export interface ToolNeeds {
   readonly hasTerminals?: boolean;
   /** The user writes and reads a register. */
   readonly hasRegister?: boolean;
+  /** The view is not the picture. It has its own code and its own next step, so the bar has only faults. */
+  readonly isPlain?: boolean;
+  /** Its servers are independent, so none of them leads. */
+  readonly isLeaderless?: boolean;
   readonly isEmbed: boolean;
   /** The playback controls stand in a row of their own. */
   readonly hasOwnRow?: boolean;
@@ -34,17 +38,24 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
     const count = hasOwnRow || width >= THREE_FROM.register ? 3 : 2;
     return { row: tools.slice(0, count), menu: tools.slice(count) };
   }
-  const faults: Tool[] = hasLock ? ["crash", "pause", "partition"] : ["crash", "partition"];
+  const faults: Tool[] = [
+    ...(needs.isLeaderless ? [] : (["crash"] as const)),
+    ...(hasLock ? (["pause"] as const) : []),
+    "partition",
+  ];
+  const hasOnlyFaults = hasTerminals === true || needs.isPlain === true;
   const steps: Tool[] = isStepping ? ["stepBack", "stepThrough", "code"] : ["stepThrough"];
-  const usual = hasTerminals ? faults : [...faults, ...steps];
+  const usual = hasOnlyFaults ? faults : [...faults, ...steps];
   const isWide = (hasOwnRow === true && !isStepping) || width >= ALL_FROM[isStepping ? "stepping" : "playing"];
   const isSlim = !isStepping && width >= PHONE_BELOW && width < (isEmbed ? TWO_FROM.embed : TWO_FROM.page);
   const urgent: Tool[] = ["crash", isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
   const kept = urgent
     .filter((tool) => usual.includes(tool))
     .slice(0, isSlim ? 1 : hasOwnRow || width >= THREE_FROM.stack ? 3 : 2);
-  const row = usual.filter((tool) => isWide || kept.includes(tool));
-  const all = new Set<Tool>(hasTerminals ? usual : [...usual, "code"]);
+  // A plain view has many controls of its own.
+  const isTucked = (tool: Tool): boolean => needs.isPlain === true && tool === "partition";
+  const row = usual.filter((tool) => (isWide || kept.includes(tool)) && !isTucked(tool));
+  const all = new Set<Tool>(hasOnlyFaults ? usual : [...usual, "code"]);
   return { row, menu: [...all].filter((tool) => !row.includes(tool)) };
 }
 

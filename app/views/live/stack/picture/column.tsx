@@ -10,16 +10,11 @@ import { Picture, type PictureParts } from "../../../stage/stack/picture/picture
 import { flag } from "../../../stage/stack/picture/style.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { type HeadlineProps, PictureHeadline } from "./headline.tsx";
-import { CLEARANCE } from "./measures.ts";
+import { CLEARANCE, inPixels } from "./measures.ts";
 import { useMotion } from "./use-motion.ts";
 import css from "./view.module.css";
 
 const Overlay = lazyPanel(() => import("./overlay.tsx"));
-
-export const inPixels = ({ width, height }: Room): Room => ({ width: width * 16, height: height * 16 });
-
-/** What the page decides about its column. */
-export type StackProps = Pick<HeadlineProps, "measures" | "width" | "aside" | "canAct">;
 
 export function Column({ children, ...props }: HeadlineProps & { readonly children: (room: Room) => ReactNode }) {
   const [measure, all] = useRoom();

@@ -1,45 +1,27 @@
-/** What is true now in one line. Under it stand the steps of the cause that the picture shows, or else one sentence. */
-import { type ReactNode, useEffect } from "react";
+/** The picture's headline: its words, and the questions and actions that go with its cause. */
+import { useEffect } from "react";
 import type { Question } from "../../../../../engine/explain.ts";
 import type { LogEntryView } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
-import { isMoving, isStepping, politenessOf } from "../../../../playback/store/selectors.ts";
+import { isMoving, isStepping } from "../../../../playback/store/selectors.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { useStepNote } from "../../debugger/step-note.ts";
-import { useStopWhenOver } from "../../lock/headline.tsx";
+import { useStopWhenOver } from "../../lock/use-stop-when-over.ts";
 import { type Chain, isAtLastStage } from "../../../stage/stack/chain.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { flag, rem } from "../../../stage/stack/picture/style.ts";
-import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { shownHeads } from "../../../stage/stack/shown-head.ts";
-import { Steps } from "../../../stage/stack/steps.tsx";
 import { useSuggestion } from "../../../why-button/suggestion.tsx";
-import { WhyButton } from "../../../why-button/why-button.tsx";
 import { useStepText } from "../stepping.tsx";
 import type { LayerProps } from "../use-layers.ts";
 import { type HeadFacts, type HeadText, headText } from "./head-text.ts";
-import { headlineFace } from "./headline-face.ts";
-import css from "./headline.module.css";
+import { type FrameProps, type HeadAction, HeadlineRow } from "./headline-row.tsx";
 import { LIVE_MESSAGES } from "./messages.ts";
-import type { Measures } from "./measures.ts";
 import { noteIn } from "./use-cause.ts";
 
-export interface Aside {
-  /** It is hidden while the headline needs the room. */
-  readonly width: number;
-  /** It has two lines, so it reaches down beside the steps. */
-  readonly isTall?: boolean;
-  readonly content: ReactNode;
-}
-
-export interface HeadlineProps extends HeadFacts {
+export interface HeadlineProps extends HeadFacts, FrameProps {
   readonly layers: LayerProps;
-  readonly measures: Measures;
-  readonly width: number;
-  readonly aside: Aside | null;
-  readonly canAct: boolean;
 }
 
 /** A request that is stuck before it has an entry is explained by what has happened to the member that it went to. */
@@ -65,14 +47,12 @@ function useShownHead({ layers, chain }: HeadFacts, { title, detail, stages = []
 }
 
 export function PictureHeadline(props: HeadlineProps) {
-  const { layers, measures, width, aside: offered, canAct } = props;
+  const { layers, measures, width, aside, canAct } = props;
   const language = useLanguage();
-  const ruler = useRuler();
   const player = usePlayer();
   const lastNote = useStepNote();
   const note = useRunState((state) => noteIn(state, lastNote));
   const remark = useStepText();
-  const politeness = useRunState(politenessOf);
   const isPaused = useRunState((state) => !isMoving(state));
   const { hidesRaft } = layers.system;
   const suggested = useSuggestion();
@@ -82,92 +62,33 @@ export function PictureHeadline(props: HeadlineProps) {
   const said = headText(props, note, language);
   const shown = remark === undefined ? said : { title: said.title, detail: remark, isAlarm: said.isAlarm ?? false };
   useShownHead(props, shown);
-  const { title, detail, stages, chain, entry, isAlarm, isReason = false }: HeadText = shown;
-  const { stopFollowing } = LIVE_MESSAGES[language.lang];
-  const { nextStage } = STACK_MESSAGES[language.lang];
-  const { title: titleSize, line: size } = measures;
-
-  const isFollowing = model.followed !== null && canAct;
-  const hasNext =
-    canAct && entry !== undefined && !isAtLastStage(entry) && (isPaused || model.followed?.id === entry.id);
-  const face = headlineFace(ruler, shown, {
-    measures: offered?.isTall ? { ...measures, hasTallAside: true } : measures,
-    width,
-    actions: [canAct && "Why?", hasNext && nextStage, isFollowing && stopFollowing].flatMap((label) => label || []),
-    suggestion: suggestion?.label ?? "",
-    asideWidth: offered?.width ?? null,
-  });
+  const { chain, entry, isReason = false }: HeadText = shown;
   const holder = entry && view.memberIds.find((id) => cellAt(view.logs.get(id), entry.index)?.term === entry.term);
   // Beside the steps of a read, "Why?" would seem to ask about that read.
   const fallback = chain?.kind === "read" ? undefined : suggestion?.question;
   const question = (hidesRaft ? null : questionOf(entry, holder, isReason ? chain : undefined)) ?? fallback;
-  const step = (one: LogEntryView): void => {
-    // A newer entry may be proposed on the way, and must not take this one's place.
-    focusOn(player, { followed: { kind: "entry", id: one.id } });
-    void player.step(`stage:${one.id}`);
-  };
+
+  const actions: HeadAction[] = [];
+  if (entry !== undefined && !isAtLastStage(entry) && (isPaused || model.followed?.id === entry.id))
+    actions.push({
+      children: STACK_MESSAGES[language.lang].nextStage,
+      onClick() {
+        // A newer entry may be proposed on the way, and must not take this one's place.
+        focusOn(player, { followed: { kind: "entry", id: entry.id } });
+        void player.step(`stage:${entry.id}`);
+      },
+    });
+  if (model.followed !== null)
+    actions.push({
+      children: LIVE_MESSAGES[language.lang].stopFollowing,
+      "aria-keyshortcuts": "Escape",
+      onClick: () => focusOn(player, { followed: undefined }),
+    });
   return (
-    <div
-      className={css["headline"]}
-      style={{ height: rem(measures.head) }}
-      data-alarm={flag(isAlarm)}
-      data-own-row={flag(face.hasActionRow)}
-      data-reason={flag(isReason)}
-    >
-      <div role="status" aria-live={politeness}>
-        <h2
-          style={{
-            fontSize: rem(face.title.type.size),
-            maxWidth: rem(face.title.room),
-            "--size": rem(titleSize),
-          }}
-          title={title}
-          data-wraps={flag(face.title.lines > 1)}
-        >
-          {title}
-        </h2>{" "}
-        <p
-          className={stages && !isReason ? "sr-only" : undefined}
-          style={{ fontSize: rem(face.detail.type.size) }}
-          title={detail}
-        >
-          {detail}
-        </p>
-      </div>
-      {face.steps && (
-        <div className={css["steps"]}>
-          <Steps
-            kind={chain?.kind ?? "write"}
-            label={chain || !entry ? undefined : STACK_MESSAGES[language.lang].entry(entry.index)}
-            face={face.steps}
-          />
-        </div>
-      )}
-      {canAct && (
-        <span
-          className={css["actions"]}
-          style={{ fontSize: rem(detail === "" && !stages ? size : Math.min(15, size)) }}
-        >
-          {question && (
-            <WhyButton question={question}>{detail === "" && !stages ? suggestion?.label : undefined}</WhyButton>
-          )}
-          {hasNext && (
-            <button type="button" onClick={() => step(entry)}>
-              {nextStage}
-            </button>
-          )}
-          {isFollowing && (
-            <button type="button" aria-keyshortcuts="Escape" onClick={() => focusOn(player, { followed: undefined })}>
-              {stopFollowing}
-            </button>
-          )}
-        </span>
-      )}
-      {offered && (
-        <div className={face.aside ? css["aside"] : "sr-only"} data-row={face.aside}>
-          {offered.content}
-        </div>
-      )}
-    </div>
+    <HeadlineRow
+      {...{ measures, width, aside, canAct, question, actions }}
+      text={shown}
+      suggestion={suggestion?.label}
+    />
   );
 }

@@ -9,14 +9,15 @@ import { sceneOf } from "../../../stage/stack/picture/scene.ts";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import type { LiveSystem } from "../live-system.ts";
 import { type LayerProps, useLayers } from "../use-layers.ts";
-import { Column, MovingPicture, type StackProps } from "./column.tsx";
+import { Column, MovingPicture } from "./column.tsx";
+import type { FrameProps } from "./headline-row.tsx";
 import { useLockName } from "./heads.tsx";
 import { footerHeight } from "./step-footer.tsx";
 import { useCause } from "./use-cause.ts";
 import { useControls } from "./use-controls.tsx";
 import { useIncident } from "./use-incident.ts";
 
-export function LockStack({ system, ...props }: StackProps & { readonly system: LiveSystem }) {
+export function LockStack({ system, ...props }: FrameProps & { readonly system: LiveSystem }) {
   const layers = useLayers(system);
   const lab = present(layers.view.lab, "lock clients");
   const language = useLanguage();

@@ -62,3 +62,5 @@ export function heightFor(width: number, members: number, hasTerminals = false):
   );
   return hasTerminals ? Math.max(height, WITH_TERMINALS) : height;
 }
+
+export const inPixels = ({ width, height }: Room): Room => ({ width: width * 16, height: height * 16 });

@@ -3,7 +3,7 @@ import { redisHeadline } from "../../../stage/headline/redis-headline.ts";
 import { REDIS_PROGRAMS } from "../../../stage/stack/redis/programs.ts";
 import { redisStack } from "../../../stage/stack/redis/stack.ts";
 import type { LiveSystem } from "../live-system.ts";
-import type { StackProps } from "../picture/column.tsx";
+import type { FrameProps } from "../picture/headline-row.tsx";
 import { LockStack } from "../picture/lock-stack.tsx";
 
 const LIVE_REDIS: LiveSystem = {
@@ -14,6 +14,6 @@ const LIVE_REDIS: LiveSystem = {
   Popups: lazyPanel(() => import("./popups.tsx")),
 };
 
-export default function RedisStack(props: StackProps) {
+export default function RedisStack(props: FrameProps) {
   return <LockStack {...props} system={LIVE_REDIS} />;
 }

@@ -20,7 +20,8 @@ import { InvariantStatus } from "../../panels/invariant-status.tsx";
 import { describeEntry } from "../../raft/log-entries.ts";
 import { TallyCard } from "../../raft/tally-card.tsx";
 import type { LiveSystem } from "../live-system.ts";
-import { Column, MovingPicture, type StackProps } from "../picture/column.tsx";
+import { Column, MovingPicture } from "../picture/column.tsx";
+import type { FrameProps } from "../picture/headline-row.tsx";
 import { useCause } from "../picture/use-cause.ts";
 import { useControls } from "../picture/use-controls.tsx";
 import { type LayerProps, useLayers } from "../use-layers.ts";
@@ -37,7 +38,7 @@ const LIVE_REGISTER: LiveSystem = {
   Popups: lazyPanel(() => import("./popups.tsx")),
 };
 
-export default function RegisterStack(props: StackProps) {
+export default function RegisterStack(props: FrameProps) {
   const layers = useLayers(LIVE_REGISTER);
   const cause = useCause(layers);
   const language = useLanguage();

@@ -3,7 +3,7 @@ import { zooKeeperHeadline } from "../../../stage/headline/zookeeper-headline.ts
 import { ZOOKEEPER_PROGRAMS } from "../../../stage/stack/zookeeper/programs.ts";
 import { zooKeeperStack } from "../../../stage/stack/zookeeper/stack.ts";
 import type { LiveSystem } from "../live-system.ts";
-import type { StackProps } from "../picture/column.tsx";
+import type { FrameProps } from "../picture/headline-row.tsx";
 import { LockStack } from "../picture/lock-stack.tsx";
 
 const LIVE_ZOOKEEPER: LiveSystem = {
@@ -15,6 +15,6 @@ const LIVE_ZOOKEEPER: LiveSystem = {
   Popups: lazyPanel(() => import("./popups.tsx")),
 };
 
-export default function ZooKeeperStack(props: StackProps) {
+export default function ZooKeeperStack(props: FrameProps) {
   return <LockStack {...props} system={LIVE_ZOOKEEPER} />;
 }

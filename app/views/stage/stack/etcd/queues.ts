@@ -1,5 +1,4 @@
 /** The queues that `etcdctl lock` and `etcdctl elect` have joined. */
-import { group } from "d3-array";
 import { type ClaimView, etcdClientName, type EtcdView, isTerminal, type Micros } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
@@ -53,21 +52,20 @@ const keyOf = ({ id }: ClaimView): string => id.slice(id.indexOf(" ") + 1);
 
 /** The queue that changed last comes first. */
 export function queuesOf(etcd: EtcdView): Queue[] {
-  return Array.from(
-    group(etcd.claims?.values() ?? [], ({ lock }) => lock),
-    ([lock, all]): Queue => {
-      const claims = all
-        .filter(({ goneAt }) => goneAt === null)
-        .sort((a, b) => createRevisionOf(a) - createRevisionOf(b));
-      return {
-        lock,
-        claims,
-        isElection: claims.some(({ isCampaign }) => isCampaign),
-        stale: all.find(({ state, heldAt }) => state === "lost" && heldAt !== null),
-        changedAt: Math.max(...all.map(({ goneAt, heldAt, askedAt }) => goneAt ?? heldAt ?? askedAt)),
-      };
-    },
-  )
+  const everyClaim = [...(etcd.claims?.values() ?? [])];
+  return Array.from(new Set(everyClaim.map(({ lock }) => lock)), (lock): Queue => {
+    const all = everyClaim.filter((claim) => claim.lock === lock);
+    const claims = all
+      .filter(({ goneAt }) => goneAt === null)
+      .sort((a, b) => createRevisionOf(a) - createRevisionOf(b));
+    return {
+      lock,
+      claims,
+      isElection: claims.some(({ isCampaign }) => isCampaign),
+      stale: all.find(({ state, heldAt }) => state === "lost" && heldAt !== null),
+      changedAt: Math.max(...all.map(({ goneAt, heldAt, askedAt }) => goneAt ?? heldAt ?? askedAt)),
+    };
+  })
     .filter(({ claims }) => claims.some(({ client }) => isTerminal(etcd, client)))
     .sort((a, b) => b.changedAt - a.changedAt);
 }

@@ -2,7 +2,7 @@
 import { present, terminalsOf } from "../../../../../../engine/index.ts";
 import { useLanguage } from "../../../../../i18n/use-text.ts";
 import { useRunState } from "../../../../../playback/live/use.ts";
-import { useExternalNews } from "../../../external/headline.tsx";
+import { useExternalNews } from "../../../external/news.ts";
 import { wordedLine } from "../../../panels/etcd/shell-messages.ts";
 import type { Headline } from "../../../../stage/headline/rule.ts";
 import { storeHeadline } from "../../../../stage/headline/store-headline.ts";
@@ -16,7 +16,8 @@ import { useRuler } from "../../../../stage/stack/picture/use-ruler.ts";
 import { terminalLayout, terminalSceneOf } from "../../../../stage/stack/terminals/scene.ts";
 import { Terminals } from "../../../../stage/stack/terminals/terminals.tsx";
 import { type EtcdLayers, LIVE_ETCD } from "../system.ts";
-import { Column, MovingPicture, type StackProps } from "../../picture/column.tsx";
+import { Column, MovingPicture } from "../../picture/column.tsx";
+import type { FrameProps } from "../../picture/headline-row.tsx";
 import { useCause } from "../../picture/use-cause.ts";
 import { useControls } from "../../picture/use-controls.tsx";
 import { useLayers } from "../../use-layers.ts";
@@ -26,7 +27,7 @@ import { LiveStore } from "./store.tsx";
 import css from "./terminals.module.css";
 import { useTerminalControls } from "./use-terminals.tsx";
 
-export default function TerminalStack({ typing, ...props }: StackProps & { readonly typing: Typing }) {
+export default function TerminalStack({ typing, ...props }: FrameProps & { readonly typing: Typing }) {
   const shared = useLayers(LIVE_ETCD);
   const { view } = shared;
   const etcd = present(view.etcd, "a run on etcd");

@@ -1,14 +1,10 @@
-/** The headline of a run with external clients. The line below it describes the store. */
+/** What the headline says about external clients. */
 import type { Language } from "../../../i18n/language.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { useThrottledView } from "../../../playback/live/use-throttled.ts";
-import { Headline } from "../sandbox/parts.tsx";
-import { headlineOf } from "../../stage/headline/headline.ts";
 import { type ClaimStatus, type ExternalClient, externalClientsOf } from "./clients.ts";
-import css from "./external.module.css";
 import { useGateway } from "./gateway-status.ts";
 import { type ExternalStrings, useExternalStrings } from "./messages.ts";
 
@@ -17,18 +13,6 @@ interface ExternalNews {
   readonly tone: "notice" | "danger" | undefined;
   /** Empty unless the run's record is full. */
   readonly warning: string;
-}
-
-export function ExternalHeadline() {
-  const language = useLanguage();
-  const view = useThrottledView();
-  const { title, tone, warning } = useExternalNews(view);
-  return (
-    <div className={css["headline"]} data-tone={tone}>
-      <Headline title={<span role="status">{title}</span>}>{headlineOf(view, language).title}</Headline>
-      <p role="status">{warning}</p>
-    </div>
-  );
 }
 
 export function useExternalNews(view: Mirror): ExternalNews {

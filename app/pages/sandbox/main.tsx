@@ -1,4 +1,4 @@
-/** The sandbox's page for the whole stack. */
+/** A sandbox's view in the live frame, with what only the page adds to that. */
 import { type ReactNode, useMemo } from "react";
 import { picturedIn } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
@@ -6,14 +6,19 @@ import { useRunState, useView } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { mayNeedRecovery } from "../../shared/view/facts.ts";
-import { awaitsEngine } from "../../playback/store/selectors.ts";
+import { awaitsEngine, showsLayers, subjectOf } from "../../playback/store/selectors.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { type PlainParts, PlainView } from "../../views/live/plain/view.tsx";
 import { CONTROL_MESSAGES } from "../../views/live/stack/messages.ts";
+import { LiveFrame } from "../../views/live/stack/picture/frame.tsx";
+import type { FrameProps } from "../../views/live/stack/picture/headline-row.tsx";
 import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
-import PictureView from "../../views/live/stack/picture/view.tsx";
+import { PictureView } from "../../views/live/stack/picture/view.tsx";
 import { useRuler } from "../../views/stage/stack/picture/use-ruler.ts";
 import css from "./frame.module.css";
 import EtcdStack from "../../views/live/stack/etcd/live-etcd.tsx";
+import { usePanelState } from "./panel-state.ts";
+import { useSession } from "./session.ts";
 
 const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
 const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
@@ -23,19 +28,24 @@ const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const BRANCHES = <Branches />;
 
 interface Props {
-  /** The home page says what this is, and links to the tour. */
-  readonly isInviting: boolean;
+  readonly plain: PlainParts | undefined;
+  readonly loading: string | undefined;
   /** The header's controls, if it has no room for them. */
   readonly tools: ReactNode;
   readonly show: (panel: string) => void;
 }
 
-export default function PictureMain({ isInviting, tools, show }: Props) {
+export function Main({ plain, loading, tools, show }: Props) {
+  const kind = useRunState(subjectOf);
+  const hasPicture = useRunState(showsLayers) && loading === undefined;
+  // The home page says what this is, and links to the tour.
+  const isInviting = useSession().isHome && kind === "labs" && hasPicture;
+  const isDebugging = usePanelState((state) => state.isDebugging) && !hasPicture && plain?.isWide !== true;
   const lang = useLang();
   const { systems, tour, ...messages } = useMessages(CONTROL_MESSAGES);
   const introduction = messages.introduction(systems[useView(picturedIn) ?? "etcd"]);
   const { timeline } = useMessages(LIVE_MESSAGES);
-  const isStarting = useRunState(awaitsEngine);
+  const isStarting = useRunState((state) => awaitsEngine(state) || state.status === "opening");
   const needsRecovery = useView(mayNeedRecovery) && !isStarting;
   const hasDisabledRules = useView((view) => view.settings.broken.length > 0);
   const link = useMemo(() => <a href={siteUrl(storyPath("whole-stack", lang))}>{tour}</a>, [lang, tour]);
@@ -56,16 +66,30 @@ export default function PictureMain({ isInviting, tools, show }: Props) {
       {tools && isInviting && link}
     </>
   );
+  const viewIn = (frame: FrameProps): ReactNode => {
+    if (hasPicture) return <PictureView {...frame} EtcdStack={EtcdStack} typing="invited" />;
+    if (plain !== undefined) return <PlainView {...frame} {...plain} />;
+    return (
+      <p role="status" className={css["loading"]}>
+        {loading}
+      </p>
+    );
+  };
   return (
-    <main className={css["picture"]} data-sandbox="picture">
+    <main
+      className={css["main"]}
+      data-sandbox={hasPicture ? "picture" : kind}
+      data-debugging={isDebugging ? "" : undefined}
+    >
       <div className={css["banner"]}>{hasDisabledRules ? <DisabledRulesBanner /> : null}</div>
-      <PictureView
-        EtcdStack={EtcdStack}
-        typing="invited"
+      <LiveFrame
         aside={isInviting ? aside : null}
         branches={BRANCHES}
-        more={more}
-      />
+        canAct={loading === undefined}
+        more={loading === undefined && more}
+      >
+        {viewIn}
+      </LiveFrame>
       <div className={css["emergency"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
       {isStarting ? null : <Announcer />}
     </main>

@@ -1,0 +1,17 @@
+import type { Params } from "../../../shared/url/location.ts";
+
+/** The sandboxes that open from a recorded moment. Each has a module of its name in this folder. */
+export const FIRST_NAMES = ["raft", "etcd", "etcd-stack", "locks"] as const;
+
+export type FirstName = (typeof FIRST_NAMES)[number];
+
+/**
+ * The sandbox whose first picture a query needs. The build copies this function's source into the head of index.html,
+ * which requests that picture's files. So it must use nothing outside itself.
+ */
+export function sandboxRoute(query: Params): FirstName | undefined {
+  const sandbox = query.get("sandbox");
+  if (sandbox === "etcd") return [null, "0", "false"].includes(query.get("stack")) ? "etcd" : "etcd-stack";
+  if (sandbox === "locks") return query.has("edit") || query.has("find") ? undefined : "locks";
+  return sandbox === "raft" || sandbox === "" ? "raft" : undefined;
+}

@@ -1,0 +1,12 @@
+/** The headline of a view without the picture. It has no steps, so a sentence always stands under its title. */
+import { useLang } from "../../../i18n/store.ts";
+import type { Headline } from "../../stage/headline/rule.ts";
+import { stated } from "../../stage/headline/stated.ts";
+import { useSuggestion } from "../../why-button/suggestion.tsx";
+import { type FrameProps, HeadlineRow } from "../stack/picture/headline-row.tsx";
+
+export function PlainHeadline({ headline, ...frame }: FrameProps & { readonly headline: Headline }) {
+  const { question, label } = useSuggestion() ?? {};
+  const text = { ...stated(headline, useLang()), isAlarm: headline.topic === "alarm" };
+  return <HeadlineRow {...frame} {...{ text, question }} suggestion={label} />;
+}

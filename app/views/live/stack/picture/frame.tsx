@@ -1,0 +1,30 @@
+/** The frame of every live page and embed: a view with its headline, above the bar. */
+import type { ReactNode } from "react";
+import { rem } from "../../../stage/stack/picture/style.ts";
+import { useRoom } from "../../../stage/stack/use-room.ts";
+import { Bar, type BarParts } from "./bar.tsx";
+import type { Aside, FrameProps } from "./headline-row.tsx";
+import { inPixels, measuresFor } from "./measures.ts";
+import css from "./view.module.css";
+
+interface Props extends BarParts {
+  /** Stands at the headline's right. */
+  readonly aside?: Aside | null;
+  readonly children: (frame: FrameProps) => ReactNode;
+}
+
+export function LiveFrame({ aside = null, children, ...parts }: Props) {
+  const [measure, all] = useRoom();
+  const room = inPixels(all);
+  const measures = measuresFor(room);
+  return (
+    <div ref={measure} className={css["view"]} style={{ "--margin": rem(measures.margin) }} data-kind={measures.kind}>
+      {room.width > 0 && (
+        <>
+          {children({ measures, width: room.width - 2 * measures.margin, aside, canAct: parts.canAct ?? true })}
+          <Bar {...parts} measures={measures} width={room.width} />
+        </>
+      )}
+    </div>
+  );
+}
