@@ -1,5 +1,7 @@
 /** Every live page has the same headline, bar and drawer. */
+import { virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { linkAfter } from "./layout/states.ts";
 
 const PAGES = {
   "the home page": "/",
@@ -39,3 +41,13 @@ for (const [width, height] of [
     await expect(page.getByText("C watches B").first()).toBeAttached();
     await expect(page.getByRole("button", { name: "Find a failure" })).toBeInViewport({ ratio: 1 });
   });
+
+test("an expired key gives its time by the page's clock, which counts from the servers' start in a new lab", async ({
+  page,
+}) => {
+  await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; pause A; at 12")}`);
+  const ending = page.getByText(/^expired at /);
+  const expiredAt = Number(/[\d.]+/.exec(await ending.innerText())?.[0]);
+  // The key lives for 10 s, and the link opens 12 s after the clients have started.
+  expect((await virtualTime(page)) - expiredAt).toBeCloseTo(2, 0);
+});

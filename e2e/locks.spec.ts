@@ -1,8 +1,7 @@
 /** The Locks page: its servers, and how it stands on a phone. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
-import { member, SEED, openPanel, virtualTime } from "./cluster.ts";
-import { linkAfter } from "./layout/states.ts";
+import { member, SEED, openPanel } from "./cluster.ts";
 import { pickLock } from "./lock-picker.ts";
 import { chooseInMenu, section } from "./header.ts";
 import { variantOf } from "./tiers.ts";
@@ -30,16 +29,6 @@ test("Redlock's servers are independent, so there is no button to crash a leader
   await page.getByRole("button", { name: "More controls" }).click();
   await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
-});
-
-test("an expired key gives its time by the page's clock, which counts from the servers' start in a new lab", async ({
-  page,
-}) => {
-  await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; pause A; at 12")}`);
-  const ending = page.getByText(/^expired at /);
-  const expiredAt = Number(/[\d.]+/.exec(await ending.innerText())?.[0]);
-  // The key lives for 10 s, and the link opens 12 s after the clients have started.
-  expect((await virtualTime(page)) - expiredAt).toBeCloseTo(2, 0);
 });
 
 test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {

@@ -100,7 +100,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "B tries to take the lock, and fails",
       "A thinks it holds the lock, but does not",
       "The servers have granted it to another client",
-      "The servers have revoked it",
+      "The servers have no holder",
       "A and B both think they hold the lock",
       "An earlier holder’s lease expired, and it did not notice",
       "The lock had expired",

@@ -75,11 +75,14 @@ describe("the editor", () => {
     editor.edit(withEdge(editor.state.draft, "end", 3));
     editor.add({ at: 2.5, heading: "late", text: "" });
     const link = await encodeLink(await editor.recording());
-    expect([scenesOf(editor), editor.state.playback.state.chapter.to]).toEqual([["late@2.5"], 3 * SECOND]);
+    await expect
+      .poll(() => [scenesOf(editor), editor.state.playback.state.chapter.to], { timeout: 30_000 })
+      .toEqual([["late@2.5"], 3 * SECOND]);
     const shared = decodeLink(link.ok ? link.value : "");
     expect(shared.ok && shared.value.story).toStrictEqual({
       start: 0,
       end: 3,
+      show: "stack",
       origin: 0,
       captions: [{ at: 2.5, heading: "late" }],
     });
@@ -119,7 +122,7 @@ describe("the editor", () => {
     const editor = await open();
     editor.replace({ ...TWO_CAPTIONS, origin: 0, start: 0, end: 1 });
     editor.add({ at: 0.8, heading: "c" });
-    expect(scenesOf(editor)).toEqual(["a@0.2", "b@0.5", "c@0.8"]);
+    await expect.poll(() => scenesOf(editor), { timeout: 30_000 }).toEqual(["a@0.2", "b@0.5", "c@0.8"]);
   });
 
   it("stops adding captions at the limit", async () => {

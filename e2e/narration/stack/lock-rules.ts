@@ -134,7 +134,7 @@ export const LOCK_RULES: readonly Rule[] = [
     (facts, who) => isSameSet(facts.truth.believers, [who]) && isWrong(facts),
   ],
   [/The servers have granted it to another client/, (facts) => facts.queue.length > 0 && isWrong(facts)],
-  [/The servers have revoked it/, (facts) => facts.queue.length === 0 && isWrong(facts)],
+  [/The servers have no holder/, (facts) => facts.queue.length === 0 && isWrong(facts)],
   [
     new RegExp(`${NAMES} (both|all) think they hold the lock`),
     ({ truth }, all, word) =>

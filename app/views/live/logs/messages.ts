@@ -29,6 +29,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `${at} this log has ${problem.count} entries, and may have at most ${INITIAL_ENTRIES_MAX}.`;
         case "long-label":
           return `${at} the label “${shorten(problem.text, QUOTED_MAX)}” is longer than ${LABEL_LENGTH_MAX} characters.`;
+        case "taken-label":
+          return `${at} “${problem.text}” names another member. The logs belong to n1, n2 and so on, in order.`;
         case "not-a-term":
           return `${at} “${shorten(problem.text, QUOTED_MAX)}” is not a term. A term is a whole number from 1 to ${INITIAL_TERM_MAX}.`;
         case "falls":
@@ -59,6 +61,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `${at}这份日志有 ${problem.count} 个条目，最多只能有 ${INITIAL_ENTRIES_MAX} 个。`;
         case "long-label":
           return `${at}标签“${shorten(problem.text, QUOTED_MAX)}”超过了 ${LABEL_LENGTH_MAX} 个字符。`;
+        case "taken-label":
+          return `${at}“${problem.text}”是另一个成员的名字。各份日志依次属于 n1、n2 等成员。`;
         case "not-a-term":
           return `${at}“${shorten(problem.text, QUOTED_MAX)}”不是任期。任期是 1 到 ${INITIAL_TERM_MAX} 的整数。`;
         case "falls":

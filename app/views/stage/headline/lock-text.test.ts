@@ -39,7 +39,7 @@ it.each<[Facts, string, string]>([
   [{ verdict: { is: "foreign" }, lab: "optimistic" }, "A key of unknown origin holds the lock", "B is queued."],
   [{ verdict: { is: "free" }, lab: "optimistic" }, "No lock: a write succeeds if its version is current", ""],
   [stale(true), "A thinks it holds the lock, but does not", "The servers have granted it to another client."],
-  [stale(false), "A thinks it holds the lock, but does not", "The servers have revoked it."],
+  [stale(false), "A thinks it holds the lock, but does not", "The servers have no holder."],
   [OVERLAP, "A and B both think they hold the lock", "The lock had expired."],
   [{ ...OVERLAP, lost: 1, staleWriter: A }, LOST, "A and B both think they hold the lock."],
   [{ overlap: overlapOf(1), claimants: 3 }, "3 clients claimed the lock at once", "A holds the lock."],

@@ -49,7 +49,7 @@ function detailText({ find, seconds, lang }: Language, summary: LockSummary): st
   const messages = LOCK_MESSAGES[lang];
   const { verdict, waiters, areQueued, overlap, lab, lost, refused } = summary;
   if (verdict.is === "overlap") return find(`lock.why.${verdict.why}.${lab}`) ?? find(`lock.why.${verdict.why}`) ?? "";
-  if (verdict.is === "stale-holder") return verdict.isGranted ? messages.grantedToOther : messages.revokedByServers;
+  if (verdict.is === "stale-holder") return verdict.isGranted ? messages.grantedToOther : messages.grantedToNobody;
   // A program that uses no lock has no waiters.
   if (verdict.is === "free" && find(`lock.none.${lab}`) !== null) return "";
   if (verdict.is !== "over") {
