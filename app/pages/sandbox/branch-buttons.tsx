@@ -4,19 +4,14 @@ import WhatIfButtons from "../../features/branches/what-if-buttons.tsx";
 import { useMessages } from "../../i18n/store.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
-import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
-
-const BranchesDialog = lazyPanel(() => import("../../features/branches/dialog.tsx"));
 
 export default function SandboxBranches() {
   const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
   const count = usePlaybackValue((current) => current.info().branches);
-  const compared = usePlaybackValue((current) => current.info().compared);
   return (
     <>
       <WhatIfButtons isMenu />
       {count > 0 ? <Button onClick={() => playback.compare(count - 1)}>{strings.others(count)}</Button> : null}
-      {compared === undefined ? null : <BranchesDialog compared={compared} />}
     </>
   );
 }

@@ -24,6 +24,7 @@ const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
 const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
 const Announcer = lazyPanel(() => import("../../views/live/panels/scenes/announcer.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
+const BranchesDialog = lazyPanel(() => import("../../features/branches/dialog.tsx"));
 
 const BRANCHES = <Branches />;
 
@@ -47,6 +48,8 @@ export function Main({ plain, loading, tools, show }: Props) {
   const { timeline } = useMessages(LIVE_MESSAGES);
   const isStarting = useRunState((state) => awaitsEngine(state) || state.status === "opening");
   const needsRecovery = useView(mayNeedRecovery) && !isStarting;
+  // A link can open this dialog while its button is hidden under "More controls".
+  const compared = useRunState((state) => state.compared);
   const hasDisabledRules = useView((view) => view.settings.broken.length > 0);
   const link = useMemo(() => <a href={siteUrl(storyPath("whole-stack", lang))}>{tour}</a>, [lang, tour]);
   const ruler = useRuler();
@@ -92,6 +95,7 @@ export function Main({ plain, loading, tools, show }: Props) {
       </LiveFrame>
       <div className={css["emergency"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
       {isStarting ? null : <Announcer />}
+      {compared === undefined ? null : <BranchesDialog compared={compared} />}
     </main>
   );
 }
