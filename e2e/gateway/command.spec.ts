@@ -7,6 +7,7 @@ import { text } from "node:stream/consumers";
 import { TestGrpcClient } from "../../engine/harness/gateway/client.ts";
 import { LOCKSTEP } from "../../engine/harness/gateway/launch.ts";
 import { startEtcd } from "../../engine/node/cluster.ts";
+import { openPanel } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { installed, test } from "./fixtures.ts";
 
@@ -135,5 +136,6 @@ test("the page says who deleted a lock", async ({ page }) => {
     .locator("input[type=file]")
     .setInputFiles({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(report.runFile()) });
   await expect(page.getByText(`${lost[0]?.client} lost job: `).first()).toBeVisible();
-  await expect(page.getByRole("slider").getByTitle("deleted", { exact: true })).toHaveCount(1);
+  const timeline = await openPanel(page, "Timeline and captions");
+  await expect(timeline.getByRole("slider").getByTitle("deleted", { exact: true })).toHaveCount(1);
 });
