@@ -50,6 +50,7 @@ const CLICKS: readonly (readonly [fact: RegExp, target: string])[] = [
 const asWordedNow = (fact: string): string =>
   fact
     .replace(/^Store revision/, "n1’s store Keys History revision")
+    .replace(/^counter (?=1\\D\{1,20\}should be)/, "counter(?: after this write)? ")
     .replace(/^(A’s key .*)\.\*(grant .*)$/, "$2.*$1")
     .replace(/^(x=1|no-op) (?=x)/, "$1 term 1 ")
     // A member's role is on the ring, and its row repeats its name, followed by a remark and the leader's indexes.

@@ -144,10 +144,14 @@ export async function stageOf(page) {
   const summaries = await texts(page, "main :is(.sr-only, .heard) p:not([hidden])");
   const rows = await page.locator("[data-log] > ol").evaluateAll((all) => all.map((row) => row.ariaDescription ?? ""));
   const logs = [...summaries, ...rows].filter((line) => /^\D*?n\d\D/.test(line));
+  // A violation takes the headline's place. The leader's row then says how far the log is committed.
+  const isViolated = (await texts(page, "main h2")).some((title) => title.startsWith("Invariant violated"));
+  const [leader] = members.find(([, is]) => is.startsWith("leader")) ?? [];
+  const progress = isViolated ? (rows.find((row) => row.startsWith(`Log of ${leader}`)) ?? "") : details;
   return {
     leaders: members.filter(([, is]) => is.startsWith("leader")).map(([id, is]) => is.replace("leader", id)),
     members: Object.fromEntries(members),
-    committed: /(?:committed up to|提交到(?:索引)?)\s*(\d+)/.exec(details)?.[1] ?? null,
+    committed: /(?:committed up to|提交到(?:索引)?)\s*(\d+)/.exec(progress)?.[1] ?? null,
     logs: logs.map((line) => line.match(/\d+/g)?.join(" ")),
     warnings: (await texts(page, "[role=alert]")).length,
     rulesOff: (await texts(page, "main [role=note]")).length,
