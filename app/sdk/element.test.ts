@@ -16,6 +16,7 @@ class FakeElement extends EventTarget {
   append = (...children: FakeElement[]) => this.children.push(...children);
   replaceChildren = (...children: FakeElement[]) => (this.children = children);
   replaceWith = () => {};
+  load = () => this.dispatchEvent(new Event("load"));
   querySelector = () => null;
   closest = () => ({ lang });
   getContext = () => ({ fillRect: () => {}, getImageData: () => ({ data: [0, 0, 0] }) });
@@ -64,6 +65,7 @@ beforeEach(() => {
     document: { baseURI: "https://a.example/", createElement: () => new FakeElement() },
     getComputedStyle: () => ({}),
     addEventListener: () => {},
+    fetch: () => Promise.reject(new TypeError("no CORS headers")),
   };
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
   define();
@@ -121,15 +123,39 @@ describe("the element", () => {
     ["", false, "its script was inlined"],
     ["data:text/javascript;base64,", false, "its script was inlined"],
     ["", true, "allow img-src and frame-src"],
-    ["https://b.example/lockstep.js", false, "allow img-src and frame-src"],
+    ["https://b.example/lockstep.js", false, "files are missing from https://b.example/."],
   ])("explains a silent frame whose script is at “%s” (player found: %s)", async (src, isFound, cause) => {
     hasPlayer = isFound;
     Object.assign(document, { currentScript: { src } });
     vi.resetModules();
     await import("./element.ts");
     const story = await embed({ sandbox: "raft" });
+    story.children[0]?.load();
     await vi.runAllTimersAsync();
     await expect(story.ready).rejects.toThrow(cause);
+  });
+
+  it.each([
+    ["no such page", true, 404, "", "files are missing"],
+    ["its home page", false, 200, "<lockstep-story>", "files are missing"],
+    ["the player", true, 200, '<script id="chunks">', "X-Frame-Options"],
+    ["embed.html, its only page", false, 200, '<script id="chunks">', "X-Frame-Options"],
+  ])("explains a silent frame whose server has %s", async (_, isFound, status, body, cause) => {
+    hasPlayer = isFound;
+    vi.stubGlobal("fetch", async () => ({ ok: status === 200, text: async () => body }));
+    const story = await embed({ site: "/x/" });
+    story.children[0]?.load();
+    await vi.advanceTimersByTimeAsync(10_000);
+    await expect(story.ready).rejects.toThrow(cause);
+  });
+
+  it("gives up on a slow frame after 60 s, and still takes it when it answers", async () => {
+    const story = await embed({ site: "/x/" });
+    await vi.advanceTimersByTimeAsync(60_000);
+    await expect(story.ready).rejects.toThrow("still loading after 60 s");
+    port.onmessage?.({ data: { type: "ready" } });
+    await vi.advanceTimersByTimeAsync(0);
+    await expect(story.ready).resolves.toMatchObject({ frame: story.children[0] });
   });
 
   it.each([
@@ -138,6 +164,7 @@ describe("the element", () => {
   ])("names the policy that a silent frame needs, in %s", async (given, summary) => {
     lang = given;
     const story = await embed({ site: "https://b.example/x/" });
+    story.children[0]?.load();
     await vi.runAllTimersAsync();
     await expect(story.ready).rejects.toThrow(summary);
     await expect(story.ready).rejects.toThrow("script-src https://b.example 'unsafe-inline' 'wasm-unsafe-eval';");

@@ -31,6 +31,7 @@ const STYLE =
   ":host{display:block;transition:color 1ms!important}img{flex:1;min-height:0;width:100%;object-fit:contain}" +
   "button{display:flex;flex-direction:column;align-items:center;width:100%;padding:0;overflow:hidden;" +
   "border:1px solid #8885;border-radius:12px;font:inherit;cursor:pointer}" +
+  "div{height:0;overflow:hidden}" +
   "b{margin:12px;padding:12px 2em;border-radius:2em;background:#234;color:#fff}@media print{b{display:none}}" +
   ":host([keys=slide]){position:absolute;inset:0}:host([keys=slide]) ::slotted(iframe){height:100%!important}";
 /** The frame switches to its narrow layout at the same width. */
@@ -145,16 +146,30 @@ export function define(): void {
       const slot = make("slot", { name: "frame" });
       const emit = (detail: { type: string; why?: string }): unknown =>
         this.dispatchEvent(new CustomEvent(`lockstep-${detail.type}`, { detail, bubbles: true }));
-      this.#shadow.replaceChildren(slot);
-      try {
-        const stage = await mount(this, this.#options);
+      const show = (stage: Stage): Stage => {
         stage.on("*", emit);
         emit(stage.ready);
         return stage;
+      };
+      // A frame that is not displayed may never finish starting, so a failed one only loses its height.
+      const folded = make("div", { inert: true });
+      const alert = make("p", { role: "alert" });
+      const fallback = make("slot", {});
+      const showLate = (stage: Stage): void => {
+        if (!alert.isConnected) return;
+        this.#stage = Promise.resolve(stage);
+        this.#shadow.replaceChildren(slot);
+        show(stage);
+      };
+      this.#shadow.replaceChildren(slot);
+      try {
+        return show(await mount(this, this.#options, showLate));
       } catch (error) {
         const why = (error as Error).message;
         if (slot.isConnected) emit({ type: "failed", why });
-        slot.replaceWith(make("slot", {}), make("p", { role: "alert", textContent: why }));
+        alert.textContent = why;
+        slot.replaceWith(fallback, alert, folded);
+        folded.append(slot);
         throw error;
       }
     }

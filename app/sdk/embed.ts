@@ -1,4 +1,5 @@
 /** The host page's side of the embed protocol. It has no dependencies, because every page with an embed loads it. */
+import { frameRefused, noFolder, type Silence, stillLoading, whySilent } from "./failures.ts";
 import {
   type Answer,
   type BlockRequest,
@@ -63,6 +64,16 @@ export interface MountOptions extends Options {
   readonly site?: string;
 }
 
+/** A handshake. It has no time limit, so a frame that answers late can still be used. */
+interface Greeting {
+  readonly stage: Promise<Stage>;
+  /** The frame has said that it is loading its code or its run. */
+  isLoading: boolean;
+}
+
+/** What `mount` has learned from an image in `player/`. It is `blocked` if the page's policy forbids that image. */
+type Probe = "found" | "missing" | "blocked";
+
 /** Older names, kept for compatibility. */
 export type { MountOptions as Placing, StageMethods as Verbs };
 
@@ -70,8 +81,8 @@ export type { MountOptions as Placing, StageMethods as Verbs };
 export const SITE =
   (globalThis.document?.currentScript as HTMLScriptElement | null)?.src?.replace(/^data:.*/s, "") ?? "";
 const PATIENCE_MS = 10_000;
-const FRAME_NEEDS = "'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; worker-src blob:";
-const stages = new WeakMap<HTMLIFrameElement, Promise<Stage>>();
+const LOADING_MS = 60_000;
+const greetings = new WeakMap<HTMLIFrameElement, Greeting>();
 const files = new WeakMap<HTMLIFrameElement, Promise<FetchedFile>>();
 
 /** A site's URL names a folder, with or without its final slash, or else a script or page in that folder. */
@@ -120,8 +131,16 @@ export function lookOf(place: Element): { lang: string; theme: "light" | "dark" 
   };
 }
 
-/** Appends an iframe to `where`. It takes the page's language, follows its theme, and adjusts its own height. */
-export async function mount(where: string | Element, { site = SITE, ...options }: MountOptions): Promise<Stage> {
+/**
+ * Appends an iframe to `where`. It takes the page's language, follows its theme, and adjusts its own height.
+ *
+ * @param onLate is called if the frame becomes ready after the promise has been rejected
+ */
+export async function mount(
+  where: string | Element,
+  { site = SITE, ...options }: MountOptions,
+  onLate?: (stage: Stage) => unknown,
+): Promise<Stage> {
   const place = typeof where === "string" ? document.querySelector(where) : where;
   if (!place) throw new Error(`Lockstep: no ${where as string}`);
   const frame = document.createElement("iframe");
@@ -134,81 +153,97 @@ export async function mount(where: string | Element, { site = SITE, ...options }
   frame.style.cssText = "display:block;width:100%;height:480px;border:0;transition:color 1ms!important";
   if (options.src) files.set(frame, fetchFile(options.src));
   place.append(frame);
+  let probe: Probe = "missing";
+  // The browser may report the violation before or after the image's error.
+  onViolation("img-src", addressIn(site, "."), () => (probe = "blocked"), AbortSignal.timeout(PATIENCE_MS));
   const player = await playerIn(site);
+  if (player === "player") probe = "found";
   // `anew` prevents a redirect to an older release, whose page does not support this protocol.
   frame.src = addressIn(site, `${player}.html#anew&${given}`);
-  const stage = await connect(frame).catch((error: Error) => {
-    throw site || player === "player" || "rule" in error ? error : noFolder(place);
+  const followTheme = (stage: Stage): unknown =>
+    options.theme ?? stage.set({ theme: lookOf(place).theme }).catch(() => {});
+  const attach = (stage: Stage): Stage => {
+    frame.addEventListener("transitionend", () => followTheme(stage));
+    if (lookOf(place).theme !== given.get("theme")) followTheme(stage);
+    stage.on("title", ({ title }) => (frame.title = title));
+    stage.on("height", ({ px }) => (frame.style.height = `${px}px`));
+    stage.on("page", ({ address }) => address.startsWith(addressIn(site, ".")) && open(address, "", "noopener"));
+    return stage;
+  };
+  return await inTime(frame, () => probe).then(attach, (error: Error) => {
+    if ("rule" in error) throw error;
+    greetings
+      .get(frame)
+      ?.stage.then(attach)
+      .then(onLate, () => {});
+    throw site || probe === "found" ? error : new Error(noFolder(lookOf(place).lang));
   });
-  const followTheme = (): unknown => options.theme ?? stage.set({ theme: lookOf(place).theme }).catch(() => {});
-  frame.addEventListener("transitionend", followTheme);
-  if (lookOf(place).theme !== given.get("theme")) followTheme();
-  stage.on("title", ({ title }) => (frame.title = title));
-  stage.on("height", ({ px }) => (frame.style.height = `${px}px`));
-  stage.on("page", ({ address }) => address.startsWith(addressIn(site, ".")) && open(address, "", "noopener"));
-  return stage;
 }
-
-const noFolder = (place: Element): Error =>
-  new Error(
-    lookOf(place).lang !== "en"
-      ? 'Lockstep 找不到它的文件夹，因为脚本被内联或打包了。请用 site 属性指定该文件夹。使用 pandoc 时，也可以给 script 标签加上 data-external="1"。'
-      : 'Lockstep cannot find its folder, because its script was inlined or bundled. Name the folder in the attribute site. With pandoc, you can add data-external="1" to the script tag instead.',
-  );
 
 /** Connects to an existing iframe, whether or not it has loaded. */
 export function connect(frame: HTMLIFrameElement): Promise<Stage> {
-  const stage = stages.get(frame) ?? greet(frame);
-  stages.set(frame, stage);
-  stage.catch(() => stages.delete(frame));
-  return stage;
+  return inTime(frame);
 }
 
-function greet(frame: HTMLIFrameElement): Promise<Stage> {
-  const greeting = new AbortController();
+function onViolation(directive: string, url: string, listener: () => unknown, signal: AbortSignal): void {
+  addEventListener(
+    "securitypolicyviolation",
+    (event) =>
+      event.disposition === "enforce" &&
+      event.effectiveDirective === directive &&
+      event.blockedURI.startsWith(new URL(url).origin) &&
+      listener(),
+    { signal },
+  );
+}
+
+/** The frame's stage, or an error that says why the frame has not answered. @param probed only for a new frame */
+function inTime(frame: HTMLIFrameElement, probed?: () => Probe): Promise<Stage> {
+  const waiting = new AbortController();
   return new Promise<Stage>((resolve, reject) => {
-    const { origin } = new URL(frame.src);
-    let isLoading = false;
-    const fail = (): void =>
-      reject(
-        new Error(
-          lookOf(frame).lang !== "en"
-            ? `Lockstep 未能加载。请检查地址，允许 frame-src ${origin} 及 img-src，并去掉该站的 X-Frame-Options。player.html 还需要 script-src ${origin} ${FRAME_NEEDS}`
-            : `Lockstep did not load. Check its address, allow img-src and frame-src ${origin}, and send no X-Frame-Options there. player.html also needs script-src ${origin} ${FRAME_NEEDS}`,
-        ),
-      );
+    const url = new URL(frame.src);
+    const greeting = greetings.get(frame) ?? greet(frame);
+    const silence = (): Silence => ({ url, lang: lookOf(frame).lang, lacksPlayer: probed?.() === "missing" });
+    const fail = (why: string): void => reject(new Error(why));
+    const explain = async (): Promise<void> =>
+      fail(probed?.() === "blocked" ? frameRefused(silence()) : await whySilent(silence()));
+    const after = (ms: number, task: () => unknown): unknown => setTimeout(() => waiting.signal.aborted || task(), ms);
+    greeting.stage.then(resolve, reject);
+    // This timeout starts after loading, so a slow download does not fail. Simulating a long run may take longer.
+    frame.addEventListener("load", () => after(PATIENCE_MS, () => greeting.isLoading || explain()), waiting);
+    onViolation("frame-src", frame.src, () => fail(frameRefused(silence())), waiting.signal);
+    after(LOADING_MS, () => {
+      // An existing frame may have finished loading before this call, so its silence can have any cause.
+      const isSlow = greeting.isLoading || probed !== undefined;
+      fail(isSlow ? stillLoading(silence().lang) : frameRefused(silence()));
+    });
+  }).finally(() => waiting.abort());
+}
+
+function greet(frame: HTMLIFrameElement): Greeting {
+  const listening = new AbortController();
+  const stage = new Promise<Stage>((resolve, reject) => {
     const hello = (): void => {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = ({ data }) => {
-        if (data.type === "loading") isLoading = true;
+        if (data.type === "loading") greeting.isLoading = true;
         else if (data.type === "hello-again") hello();
         else if (data.type === "refused") reject(refused(data));
         else resolve(stageOf(frame, port1, data));
       };
-      const ports = origin === globalThis.origin ? [port2, serveBlocks(frame.src)] : [port2];
+      const ports = frame.src.startsWith(`${globalThis.origin}/`) ? [port2, serveBlocks(frame.src)] : [port2];
       frame.contentWindow?.postMessage({ lockstep: VERSION, type: "hello", loading: true }, "*", ports);
       void files.get(frame)?.then((file) => port1.postMessage(file));
     };
-    // The timeout starts after loading, so a slow download does not fail. Simulating a long run may take longer.
-    const loaded = (): void => {
-      hello();
-      setTimeout(() => isLoading || fail(), PATIENCE_MS);
-    };
     // A lazy frame far down the page would not load, and so never answer.
     frame.loading = "eager";
-    frame.addEventListener("load", loaded, greeting);
-    addEventListener(
-      "securitypolicyviolation",
-      (event) =>
-        event.disposition === "enforce" &&
-        event.effectiveDirective === "frame-src" &&
-        event.blockedURI.startsWith(origin) &&
-        fail(),
-      greeting,
-    );
-    setTimeout(fail, 6 * PATIENCE_MS);
+    frame.addEventListener("load", hello, listening);
     hello();
-  }).finally(() => greeting.abort());
+  }).finally(() => listening.abort());
+  const greeting: Greeting = { stage, isLoading: false };
+  greetings.set(frame, greeting);
+  stage.catch(() => greetings.delete(frame));
+  return greeting;
 }
 
 /** A refusal that has a `message` for the reader replaces the default one. */
@@ -220,7 +255,7 @@ function stageOf(frame: HTMLIFrameElement, port: MessagePort, ready: EventOf<"re
   let serial = 0;
   const end = (): void => {
     port.onmessage = null;
-    stages.delete(frame);
+    greetings.delete(frame);
     for (const settle of waiting.values()) settle({ rule: "closed" } as never);
   };
   const ask = <Value>(request: Request): Promise<Value> =>

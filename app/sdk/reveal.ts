@@ -17,6 +17,7 @@ export interface Deck {
   layout(): void;
   getConfig?(): {
     readonly view?: string | null | undefined;
+    readonly disableLayout?: boolean | undefined;
     readonly scrollActivationWidth?: number | null | undefined;
     readonly pdfSeparateFragments?: boolean | undefined;
   };
@@ -58,21 +59,30 @@ function slidesOf(deck: Deck): HTMLElement[] {
   return [...(deck.getRevealElement()?.querySelectorAll<HTMLElement>("section[data-lockstep]") ?? [])];
 }
 
-/** @returns undefined if the story did not load. The slide then says why. */
-async function fill(slide: HTMLElement, site: string): Promise<Stage | undefined> {
+/**
+ * @param onLate is called if the story loads after all
+ * @returns undefined if the story did not load. The slide then says why.
+ */
+async function fill(slide: HTMLElement, site: string, onLate?: (stage: Stage) => unknown): Promise<Stage | undefined> {
   const named = slide.dataset["lockstep"] ?? "";
   const options = named.includes("=") ? Object.fromEntries(new URLSearchParams(named)) : { story: named };
-  // A slide that was moved or copied still has its old iframe, or the alert that replaced it.
-  slide.querySelector(":scope > [slot=frame]")?.remove();
-  const mounting = mount(slide, { site, size: "talk", start: "still", ...options });
-  const frame = slide.querySelector(":scope > [slot=frame]");
-  try {
-    const stage = await mounting;
+  // A slide that was moved or copied still has its old iframe, and any alert about it.
+  for (const old of slide.querySelectorAll(":scope > [slot=frame]")) old.remove();
+  const alert = Object.assign(document.createElement("p"), { role: "alert", slot: "frame" });
+  const shown = (stage: Stage): Stage => {
     slide.querySelector("[data-lockstep-fallback]")?.remove();
+    alert.remove();
+    Object.assign(stage.frame.style, { position: "", visibility: "" });
     return stage;
+  };
+  const mounting = mount(slide, { site, size: "talk", start: "still", ...options }, (late) => onLate?.(shown(late)));
+  const frame = slide.querySelector<HTMLElement>(":scope > [slot=frame]");
+  try {
+    return shown(await mounting);
   } catch (error) {
-    const alert = { role: "alert", slot: "frame", textContent: (error as Error).message };
-    frame?.replaceWith(Object.assign(document.createElement("p"), alert));
+    alert.textContent = (error as Error).message;
+    frame?.before(alert);
+    Object.assign(frame?.style ?? {}, { position: "absolute", visibility: "hidden" });
     return undefined;
   }
 }
@@ -86,12 +96,14 @@ async function follow(deck: Deck, site: string): Promise<void> {
   const open = async (slide: HTMLElement): Promise<void> => {
     const embed: Embed = { parent: slide.parentElement, shown: -1 };
     embeds.set(slide, embed);
-    const stage = await fill(slide, site);
-    if (stage === undefined || embeds.get(slide) !== embed) return;
-    embed.stage = stage;
-    stage.on("key", ({ keyCode }) => deck.triggerKey(keyCode));
-    addFragments(deck, slide, stage.ready.steps.length - 1);
-    await update();
+    const attach = async (stage: Stage | undefined): Promise<void> => {
+      if (stage === undefined || embeds.get(slide) !== embed) return;
+      embed.stage = stage;
+      stage.on("key", ({ keyCode }) => deck.triggerKey(keyCode));
+      addFragments(deck, slide, stage.ready.steps.length - 1);
+      await update();
+    };
+    await attach(await fill(slide, site, attach));
   };
   const update = async (): Promise<void> => {
     for (const [slide, embed] of embeds) {
@@ -108,8 +120,9 @@ async function follow(deck: Deck, site: string): Promise<void> {
 }
 
 function startsScrolling(deck: Deck): boolean {
-  const { view, scrollActivationWidth } = deck.getConfig?.() ?? {};
-  return view === "scroll" || deck.getComputedSlideSize().presentationWidth <= (scrollActivationWidth ?? -1);
+  const { view, disableLayout, scrollActivationWidth } = deck.getConfig?.() ?? {};
+  if (view === "scroll" || view === "reader") return true;
+  return !disableLayout && deck.getComputedSlideSize().presentationWidth <= (scrollActivationWidth ?? -1);
 }
 
 const scrollPageOf = (slide: HTMLElement): HTMLElement | null => slide.closest(".scroll-page-sticky");
@@ -201,7 +214,11 @@ async function print(deck: Deck, slide: HTMLElement, site: string): Promise<void
   const steps = slide.querySelector(".fragment:not(.visible, .fade-out)") ? all.slice(0, 1) : all;
   const [first, ...later] = deck.getConfig?.().pdfSeparateFragments === false ? steps.slice(-1) : steps;
   const copies = later.map(() => page.cloneNode(true) as HTMLElement);
-  for (const copy of copies) copy.querySelector("[slot=frame]")?.remove();
+  for (const [i, copy] of copies.entries()) {
+    copy.querySelector("[slot=frame]")?.remove();
+    // The deck numbers the pages of its own fragments in this way.
+    copy.querySelector(".slide-number-pdf")?.append(`.${i + 1}`);
+  }
   page.after(...copies);
   await draw(slide, stage, first);
   for (const [i, copy] of copies.entries()) {

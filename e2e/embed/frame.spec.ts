@@ -1,7 +1,9 @@
 import { AxeBuilder } from "@axe-core/playwright";
+import type { Page, Route } from "@playwright/test";
+import type { StoryElement } from "../../app/sdk/element.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { leader, members } from "../cluster.ts";
-import { eventsOf, expect, test } from "./host.ts";
+import { built, eventsOf, expect, test } from "./host.ts";
 
 const POSTER = { name: /^Play: / };
 const PAUSE = { name: "Pause", exact: true };
@@ -117,4 +119,52 @@ test("an embed plays in a browser without URL.canParse, such as Safari 16", asyn
   await page.addInitScript(() => Reflect.deleteProperty(URL, "canParse"));
   await page.goto("/embed.html#story=figure-8&start=now");
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+});
+
+/** The SDK waits 10 s for a loaded frame, and 60 s for any. The test ends one such wait by calling `endWait`. */
+function holdTimer(ms: number): void {
+  if (window !== top) return;
+  const original = setTimeout;
+  const held = (task: () => void, delay?: number) =>
+    delay === ms ? Object.assign(window, { endWait: task }) && 0 : original(task, delay);
+  Object.assign(window, { setTimeout: held });
+}
+
+async function endWait(page: Page): Promise<void> {
+  await page.waitForFunction("window.endWait !== undefined");
+  await page.evaluate("endWait()");
+}
+
+test("an element names the files that its host has not published", async ({ context, hosts }) => {
+  const page = await context.newPage();
+  await page.addInitScript(holdTimer, 10_000);
+  hosts.file("kit/lockstep.js", String(built("/lockstep.js")));
+  await page.goto(hosts.page('<script src="kit/lockstep.js"></script><lockstep-story story="figure-8">'));
+  await endWait(page);
+  await expect(page.getByRole("alert")).toHaveText(/^Lockstep’s files are missing from http:.*\/kit\/\. Publish the/);
+});
+
+test("an element blames the headers if its frame is published, but refused", async ({ context, hosts }) => {
+  const page = await context.newPage();
+  await page.addInitScript(holdTimer, 10_000);
+  hosts.headers["x-frame-options"] = "DENY";
+  await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script><lockstep-story seed="1">`));
+  await endWait(page);
+  await expect(page.getByRole("alert")).toContainText("send no X-Frame-Options");
+});
+
+test("a frame that is ready after 60 s replaces the element's error", async ({ page, hosts }) => {
+  await page.addInitScript(holdTimer, 60_000);
+  const script = new Promise<Route>((resolve) => void page.route(/player\/main\./, resolve));
+  const element = '<lockstep-story story="figure-8" at="scene:2"><a href="/">Figure 8</a></lockstep-story>';
+  await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script>${element}`), { waitUntil: "commit" });
+  const delayed = await script;
+  await endWait(page);
+  await expect(page.getByRole("alert")).toHaveText("Lockstep is still loading after 60 s.");
+  await expect(page.getByRole("link")).toBeVisible();
+  await delayed.continue();
+  await expect(page.getByRole("alert")).toHaveCount(0);
+  await expect(page.getByRole("link")).toBeHidden();
+  await page.locator("lockstep-story").evaluate((story: StoryElement) => story.play());
+  await expect(page.frameLocator("iframe").getByRole("button", PAUSE)).toBeInViewport();
 });

@@ -9,7 +9,7 @@ import { runPackage, TOOLS } from "../lib/process.mjs";
 import { bundleScript, importSource } from "../vite/bundle.mjs";
 import { SMALLEST_GIF } from "./hosting.mjs";
 
-const MODULES = ["protocol", "embed", "element", "slide", "reveal", "react"];
+const MODULES = ["protocol", "failures", "embed", "element", "slide", "reveal", "react"];
 
 /** @param {import("./targets.mjs").Job} job */
 export async function buildSdk({ files }) {
