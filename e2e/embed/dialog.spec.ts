@@ -67,3 +67,17 @@ test("the Embed dialog saves a captioned story as the file that its snippet name
   await dialog.getByRole("radio", { name: "/", exact: true }).check();
   await expect(command).toHaveValue(/ docs\/handbook\/sim\/$/);
 });
+
+test("the Embed dialog leads a GitHub README to the GIF that its line names", async ({ page }) => {
+  await page.goto("/?story=crash-the-leader");
+  const { dialog, code } = await openDialog(page);
+  await dialog.getByRole("radio", { name: "GitHub README" }).check();
+  await expect(code).toHaveValue(/^!\[.+\]\([\w-]+\.gif\)$/);
+  const line = await code.inputValue();
+  await dialog.getByRole("button", { name: "Save a GIF…" }).click();
+  const gif = page.getByRole("button", { name: "GIF", exact: true });
+  await expect(gif).toBeFocused();
+  await page.getByRole("group", { name: "Animation" }).getByRole("spinbutton").last().fill("0.2");
+  const [download] = await Promise.all([page.waitForEvent("download"), gif.click()]);
+  expect(line).toContain(`(${download.suggestedFilename()})`);
+});

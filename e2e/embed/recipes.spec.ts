@@ -1,15 +1,18 @@
 /** The recipes of docs/reference/embeds.md: the Embed dialog's command and snippet, in projects of the real tools. */
-import { appendFileSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, symlinkSync } from "node:fs";
+import { cp } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
-import { exportCommand } from "../../app/features/share/embed/hosting.ts";
+import { exportCommand, siteRootsOf } from "../../app/features/share/embed/hosting.ts";
 import { setupFor, type SnippetKind, snippetFor } from "../../app/features/share/embed/snippets.ts";
 import { Builder } from "../../scripts/build/builder.mjs";
-import { ROOT, write } from "../../scripts/lib/files.mjs";
+import { remove, ROOT, write } from "../../scripts/lib/files.mjs";
 import { installPackages } from "../../scripts/lib/install.mjs";
 import { runPackage, TOOLS } from "../../scripts/lib/process.mjs";
 import { expect, type Installed, test } from "../installed.ts";
 import { serveFolder } from "./host.ts";
+import { runNotebook } from "./jupyter.ts";
 import { serveMkDocs } from "./mkdocs.ts";
 import { OUTAGE, storyFile } from "./stories.ts";
 import { installCondaTool, installPythonTool, installTool, succeed } from "./tools.ts";
@@ -35,7 +38,7 @@ async function project({ program }: Installed, kind: SnippetKind, site: string, 
   write(join(folder, FILE), storyFile("e8-raft-futures", OUTAGE));
   const args = exportCommand(kind, FILE, site).replace("npx --no-install lockstep ", "").split(" ");
   await succeed(folder, process.execPath, program, ...args.toSpliced(1, 0, STORY));
-  const options = { site, isExported: true, lang: "en", title: TITLE } as const;
+  const options = { site, root: siteRootsOf(site).likely, isExported: true, lang: "en", title: TITLE } as const;
   const setup = setupFor(kind, options);
   if (setup !== null) (setup.action === "create" ? write : appendFileSync)(join(folder, setup.file), setup.content);
   return {
@@ -50,9 +53,10 @@ async function openBuilt(page: Page, folder: string, path = ""): Promise<void> {
   await page.goto(new URL(BASE + path, await serveFolder(join(folder, "site"))).href);
 }
 
-async function expectBothToPlay(page: Page): Promise<void> {
+/** @param kit the folder in the fallback image's URL */
+async function expectBothToPlay(page: Page, kit = KIT): Promise<void> {
   const builtIn = page.locator("lockstep-story").first();
-  await expect(builtIn.locator("a > img")).toHaveAttribute("src", `${KIT}story/${STORY}/poster.en.light.svg`);
+  await expect(builtIn.locator("a > img")).toHaveAttribute("src", `${kit}story/${STORY}/poster.en.light.svg`);
   await builtIn.getByRole("button").click();
   await expect(builtIn.frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
   const own = page.locator("lockstep-story").last();
@@ -170,7 +174,7 @@ test(
     });
     const withHandler = own.replace("lockstep ", 'lockstep onclick="alert(1)" ');
     write(join(folder, "content/ops/outage.md"), `# Outage\n\n${builtIn}\n\n${withHandler}\n`);
-    await succeed(folder, hugo, "--panicOnWarning", "--destination", `site${BASE}`);
+    await succeed(folder, ...hugo, "--panicOnWarning", "--destination", `site${BASE}`);
     await openBuilt(page, folder, "ops/outage/");
     await expectBothToPlay(page);
     await expect(page.locator("[onclick]")).toHaveCount(0);
@@ -198,6 +202,58 @@ for (const [kind, file, heading] of [
       await expectBothToPlay(page);
     },
   );
+
+for (const [place, site, kit] of [
+  ["at a path under a base path", KIT, "../lockstep/"],
+  ["next to the page", "lockstep/", "lockstep/"],
+] as const)
+  test(
+    `a Quarto website publishes a kit ${place}, and plays its embeds`,
+    variantOf("VitePress builds and plays embeds"),
+    async ({ page, installed }) => {
+      test.slow();
+      const quarto = await installCondaTool("quarto");
+      const { folder, builtIn, own } = await project(installed, "Quarto", site, { "index.qmd": "# Home\n" });
+      appendFileSync(join(folder, "_quarto.yml"), `\n  type: website\n  output-dir: site${BASE}\n`);
+      write(join(folder, "ops/outage.qmd"), `# Outage\n\n${builtIn}\n\n${own}\n`);
+      if (site !== KIT) renameSync(join(folder, "lockstep"), join(folder, "ops/lockstep"));
+      // Quarto ignores every file below a hidden folder, such as the one with the tests' output.
+      const visible = mkdtempSync(join(tmpdir(), "lockstep-quarto-"));
+      try {
+        await cp(folder, visible, { recursive: true });
+        await succeed(visible, ...quarto, "render");
+        await cp(join(visible, "site"), join(folder, "site"), { recursive: true });
+      } finally {
+        await remove(visible);
+      }
+      await openBuilt(page, folder, "ops/outage.html");
+      await expectBothToPlay(page, kit);
+    },
+  );
+
+// JupyterLab logs errors of its own, so its page is not watched.
+test(
+  "a notebook plays its embeds in JupyterLab, and as HTML",
+  variantOf("VitePress builds and plays embeds"),
+  async ({ page, context, installed }) => {
+    test.slow();
+    const { folder, builtIn, own } = await project(installed, "Jupyter", "lockstep/");
+    const notebook = await runNotebook(folder, [builtIn, own]);
+    write(join(folder, "favicon.ico"), "");
+    await page.goto((await serveFolder(folder)) + notebook.htmlFile);
+    await expectBothToPlay(page, "lockstep/");
+    await notebook.inLab(async (url) => {
+      const lab = await context.newPage();
+      await lab.goto(url);
+      const story = lab.locator("lockstep-story");
+      await expect(story.first().getByRole("button")).toBeVisible();
+      await story.first().getByRole("button").click();
+      await expect(story.first().frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
+      await story.last().scrollIntoViewIfNeeded();
+      await expect(story.last().frameLocator("iframe").getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
+    });
+  },
+);
 
 /** The deck is on its first slide. The story with its three scenes is on the second, and another slide follows. */
 async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width", unknown>): Promise<void> {

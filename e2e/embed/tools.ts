@@ -68,12 +68,16 @@ export async function installPythonTool(name: string, requirements: string): Pro
   return join(tools, python);
 }
 
-/** Installs a pinned program from conda-forge, which needs `micromamba` on the PATH. @returns the program's path */
-export async function installCondaTool(program: string): Promise<string> {
+/**
+ * Installs a pinned program from conda-forge, which needs `micromamba` on the PATH.
+ *
+ * @returns the command that runs it. Some programs need the variables of their environment.
+ */
+export async function installCondaTool(program: string): Promise<[string, ...string[]]> {
   const pins = `${program}/conda.txt`;
   const flags = ["--yes", "--override-channels", "--channel", "conda-forge", "--file", pins];
   // A conda environment cannot be moved, so it is created outside the draft.
   const prefix = join(CACHE, `conda-${digest(readText(PINS, pins))}`);
   await installTool(program, pins, (folder) => succeed(folder, "micromamba", "create", "--prefix", prefix, ...flags));
-  return join(prefix, process.platform === "win32" ? "Library/bin" : "bin", program);
+  return ["micromamba", "run", "--prefix", prefix, program];
 }

@@ -53,7 +53,7 @@ describe("the command", () => {
       from: "scene:2",
       to: "scene:2",
     });
-    const frames = framesOf(clip, span, LOOKS, 5).map((frame) => frame());
+    const frames = framesOf(clip, span, LOOKS, { seconds: 5, perSecond: 1 }).map((frame) => frame());
     expect(new Set(frames).size).toBe(5);
     for (const frame of frames) expect(frame).toContain(clip.scenes[1]?.title[0]);
   });

@@ -1,15 +1,9 @@
 /** Renders one frame of a source as SVG or PNG, or a time range as GIF, WebM or MP4. */
 import { SECOND } from "../../../engine/index.ts";
 import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
-import {
-  framesOf,
-  imageAt,
-  lacksHops,
-  secondsOf,
-  STILL_SECONDS,
-  VIDEO_FRAMES_A_SECOND,
-} from "../../features/export/clip.ts";
+import { framesOf, imageAt, lacksHops, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } from "../../features/export/clip.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "../../features/export/gif.ts";
+import { secondsOf } from "../../features/export/pacing.ts";
 import type { ImageRequest } from "./arguments.ts";
 import { createRasterizer } from "./rasterizer.ts";
 import { find } from "./image-source.ts";
@@ -44,7 +38,8 @@ export async function renderImage(
       `The run has more than ${HOPS_SPAN_MAX / SECOND} s or too many events, so its messages are not seen to travel. Choose less with --from and --to.\n`,
     );
   const perSecond = kind === ".gif" ? GIF_FRAMES_A_SECOND : VIDEO_FRAMES_A_SECOND;
-  const frames = framesOf(clip, span, request, perSecond * (seconds ?? secondsOf(clip, span))).map((frame) => frame());
+  const length = { seconds: seconds ?? secondsOf(clip, span), perSecond };
+  const frames = framesOf(clip, span, request, length).map((frame) => frame());
   if (video !== null && encodeVideo !== undefined) return await encodeVideo({ kind: video, frames, perSecond, width });
   const { bitmap } = await createRasterizer(assets, fonts, frames);
   return await gifOf(frames, (svg) => bitmap(svg, width));

@@ -24,12 +24,8 @@ export async function animationOf(
 ): Promise<Blob> {
   const perSecond = as === "gif" ? GIF_FRAMES_A_SECOND : VIDEO_FRAMES_A_SECOND;
   const width = WIDTHS[as];
-  const frames = framesOf(
-    await captureSpan(playback, span, appearance.lang, seconds),
-    span,
-    appearance,
-    perSecond * seconds,
-  );
+  const clip = await captureSpan(playback, span, appearance.lang, seconds);
+  const frames = framesOf(clip, span, appearance, { seconds, perSecond });
   let done = 0;
   const paint = async (frame: LazyFrame): Promise<CanvasRenderingContext2D> => {
     // Decoding an SVG may finish within the same task, and the page could then neither draw nor handle a click.

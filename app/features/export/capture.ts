@@ -1,5 +1,5 @@
 /** Takes images of a playback. */
-import { present } from "../../../engine/index.ts";
+import { inMicros, present } from "../../../engine/index.ts";
 import type { Localized, TimeSpan } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
@@ -26,7 +26,8 @@ export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang
   if (narration === undefined)
     return labelled(plainClip(await titleOf(playback, lang), replay, span, seconds), view.labels);
   const { heading: title, timeScale, scenes } = narration;
-  return { title, replay, timeScale, scenes, staging: bundle?.story.script.staging };
+  const script = bundle?.story.script;
+  return { title, replay, timeScale, scenes, staging: script?.staging, poster: script && inMicros(script.poster) };
 }
 
 /** An image of the current position. */

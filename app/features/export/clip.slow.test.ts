@@ -167,7 +167,9 @@ describe("an author's caption", () => {
   });
 
   it("does not change the size of an animation's frames", async () => {
-    const frames = framesOf(await clip, { from: 0, to: inMicros(3) }, LIGHT, 12).map((frame) => frame());
+    const frames = framesOf(await clip, { from: 0, to: inMicros(3) }, LIGHT, { seconds: 3, perSecond: 4 }).map(
+      (frame) => frame(),
+    );
     expect(new Set(frames.map((svg) => /viewBox="[^"]+"/.exec(svg)?.[0])).size).toBe(1);
   });
 });

@@ -132,7 +132,7 @@ it("an image of the lock's own view has the lock's headline", async () => {
 
 it("an animation's frames show a vote on its way, and a beat's token too", async () => {
   const { clip, span } = clipOf(await ScriptedRun.of("run; at 2; crash n1; at 12"), true, 20, 2 * SECOND);
-  const frames = framesOf(clip, span, LIGHT, 200).map((frame) => frame());
+  const frames = framesOf(clip, span, LIGHT, { seconds: 20, perSecond: 10 }).map((frame) => frame());
   for (const kind of ["vote-request", "vote", "apply"]) {
     const places = frames.flatMap(
       (svg) => new RegExp(`data-token="${kind}"><rect (x="[^"]*" y="[^"]*")`).exec(svg)?.[1] ?? [],

@@ -4,6 +4,7 @@ import {
   canEncodeVideo,
   Mp4OutputFormat,
   Output,
+  Quality,
   VideoSample,
   VideoSampleSource,
   WebMOutputFormat,
@@ -15,11 +16,14 @@ export type VideoKind = "webm" | "mp4";
 
 /** PowerPoint and Keynote play H.264, and their slides have this shape. */
 const SLIDE = { width: 1_920, height: 1_080 };
-const ENCODINGS = { webm: { codec: "vp8", bitrate: 2_000_000 }, mp4: { codec: "avc", bitrate: 5_000_000 } } as const;
+const ENCODINGS = {
+  webm: { codec: "vp8", quality: new Quality({ bitrate: 2_000_000 }) },
+  mp4: { codec: "avc", quality: new Quality({ bitrate: 5_000_000 }) },
+} as const;
 
 export async function canEncode(kind: VideoKind): Promise<boolean> {
-  const { codec, bitrate } = ENCODINGS[kind];
-  return await canEncodeVideo(codec, { ...SLIDE, bitrate });
+  const { codec, quality } = ENCODINGS[kind];
+  return await canEncodeVideo(codec, { ...SLIDE, quality });
 }
 
 export async function videoOf<Frame>(

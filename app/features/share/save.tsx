@@ -1,5 +1,5 @@
 import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { MS, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
@@ -11,8 +11,9 @@ import { FileButton } from "../../shared/ui/file-button.tsx";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { captureStill } from "../export/capture.ts";
-import { PLAIN_SECONDS, SECONDS_MAX, secondsOf } from "../export/clip.ts";
+import { PLAIN_SECONDS } from "../export/clip.ts";
 import { loadFont } from "../export/image.ts";
+import { SECONDS_MAX, secondsOf } from "../export/pacing.ts";
 import { snapshotOf } from "../export/snapshot.ts";
 import { fileNameOf, htmlFile, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
@@ -24,10 +25,12 @@ const STILLS = ["svg", "png"] as const;
 interface Props {
   readonly info: RunInfo;
   readonly masked: boolean;
+  /** Each increase moves the focus to the button for a GIF. */
+  readonly gifRequests: number;
   readonly onOpenFile: (file: File) => void;
 }
 
-export function Save({ info, masked, onOpenFile }: Props) {
+export function Save({ info, masked, gifRequests, onOpenFile }: Props) {
   const playback = usePlayback();
   const name = fileNameOf(info);
   const recording = () => sharedRecording(playback, { masked, asStory: isOwnStory(info) });
@@ -70,7 +73,7 @@ export function Save({ info, masked, onOpenFile }: Props) {
           ),
         )}
       </Row>
-      <AnimationRow {...{ info, strings }} onSave={replay} onWrong={stop} />
+      <AnimationRow {...{ info, strings, gifRequests }} onSave={replay} onWrong={stop} />
       <Row label={isOwnStory(info) ? strings.storyFile : strings.run}>
         {button(strings.save, RUN_FILE_ENDING, async () => runFile(await recording(), appearance.lang))}
         <FileButton label={strings.open} onFile={onOpenFile} />
@@ -101,8 +104,7 @@ function Row({ label, children }: { readonly label: string; readonly children: R
   );
 }
 
-interface AnimationRowProps {
-  readonly info: RunInfo;
+interface AnimationRowProps extends Pick<Props, "info" | "gifRequests"> {
   readonly strings: typeof MESSAGES.en;
   readonly onSave: (request: AnimationRequest) => void;
   readonly onWrong: (sentence: string) => void;
@@ -113,7 +115,13 @@ const inSeconds = ({ from, to }: RunInfo["span"]): [number, number] => [
   Math.floor(to / MS) / 1_000,
 ];
 
-function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
+function AnimationRow({ info, strings, gifRequests, onSave, onWrong }: AnimationRowProps) {
+  const gifButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    // A dialog that opens or closes moves the focus too, so this comes a frame later.
+    const frame = gifRequests > 0 ? requestAnimationFrame(() => gifButton.current?.focus()) : 0;
+    return () => cancelAnimationFrame(frame);
+  }, [gifRequests]);
   const [first, last] = inSeconds(info.span);
   const [start, end] = inSeconds(info.proposed ?? info.span);
   const [typed, setTyped] = useState({ from: String(start), to: String(end), lasts: "" });
@@ -131,7 +139,9 @@ function AnimationRow({ info, strings, onSave, onWrong }: AnimationRowProps) {
     fits ? onSave({ ...span, as, seconds }) : onWrong(strings.badSpan(first, last, SECONDS_MAX));
   return (
     <Row label={strings.animation}>
-      <Button onClick={() => save("gif")}>GIF</Button>
+      <Button ref={gifButton} {...(gifRequests > 0 && { look: "solid" })} onClick={() => save("gif")}>
+        GIF
+      </Button>
       <Button onClick={() => save("mp4")}>MP4</Button>
       <Button onClick={() => save("webm")}>WebM</Button>
       <div className={css["figures"]}>

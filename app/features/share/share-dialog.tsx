@@ -46,6 +46,8 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
   const [info] = useState(() => playback.info());
   const [masked, setMasked] = useState(false);
   const [isEmbedding, setEmbedding] = useState(false);
+  /** How often the Embed dialog has sent the user to the GIF. */
+  const [gifRequests, setGifRequests] = useState(0);
   const outcome = useLinkFragment(playback, masked, false);
   const asStory = useLinkFragment(playback, masked, true);
   const recording = useAsync(useCallback(() => playback.recording(), [playback]));
@@ -88,16 +90,21 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
     </>
   );
   const spec = recording instanceof Error ? undefined : recording?.spec;
+  const showGif = (): void => {
+    setEmbedding(false);
+    setGifRequests(gifRequests + 1);
+  };
   const embed = (close: () => void) => (
     <EmbedDialog
       openings={openingsOfRun(info, { spec, moment: outcome, asStory, makeFile }, language)}
       footer={info.narration && info.view.story !== undefined && <TalkLinks story={info.view.story} />}
+      gif={{ fileName: `${fileNameOf(info)}.gif`, onOpen: showGif }}
       onClose={close}
     >
       {status}
     </EmbedDialog>
   );
-  if (what === "embed") return embed(onClose);
+  if (what === "embed" && gifRequests === 0) return embed(onClose);
   const { story } = info.view;
   const prefersStory = info.narration !== undefined && !info.isEdited;
   const urlOf = (text: string): string => `${info.linkBase ?? siteUrl("")}#${text}`;
@@ -130,7 +137,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
         {onAnnotate && <Button onClick={onAnnotate}>{messages.annotate}</Button>}
         {isEmbedding ? embed(() => setEmbedding(false)) : null}
       </div>
-      <Save {...{ info, masked, onOpenFile }} />
+      <Save {...{ info, masked, gifRequests, onOpenFile }} />
     </Dialog>
   );
 }

@@ -10,6 +10,7 @@ import css from "./dialog.module.css";
 import { parseFolder, rememberedFolder, rememberFolder, thisSite, usualFolder } from "./hosting.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 import { attributesOf, type Opening, type OwnFile } from "./opening.ts";
+import { type Gif, ReadmeSteps } from "./readme-steps.tsx";
 import { isSlide, KINDS, type SnippetKind } from "./snippets.ts";
 import { Steps } from "./steps.tsx";
 
@@ -19,15 +20,21 @@ interface Props {
   /** What the user must see before copying the code. */
   readonly children?: ReactNode;
   readonly footer?: ReactNode;
+  /** Absent if the subject cannot be saved as an animation. */
+  readonly gif?: Gif;
   readonly onClose: () => void;
 }
 
+/** This is no kind of snippet, because it needs neither a kit nor a preview. */
+const README = "GitHub README";
+
 const noFile = async (): Promise<null> => null;
 
-export function EmbedDialog({ openings, children, footer, onClose }: Props) {
+export function EmbedDialog({ openings, children, footer, gif, onClose }: Props) {
   const messages = useMessages(EMBED_MESSAGES);
   const [openingId, setOpeningId] = useState(openings[0]?.id);
   const [kind, setKind] = useState<SnippetKind>("HTML");
+  const [isReadme, setReadme] = useState(false);
   const [prefersFile, setPrefersFile] = useState<boolean>();
   const [typed, setTyped] = useState(rememberedFolder);
   const folderText = typed ?? usualFolder(kind);
@@ -40,6 +47,35 @@ export function EmbedDialog({ openings, children, footer, onClose }: Props) {
   const isTooLarge = problem === "too-large";
   const usesFile = makeFile !== undefined && (isTooLarge || (prefersFile ?? folder !== thisSite()));
   const file = useAsync<OwnFile | null>(usesFile ? makeFile : noFile);
+  const format = (
+    <Choice
+      label={messages.written}
+      among={[...KINDS, README]}
+      chosen={isReadme ? KINDS.length : KINDS.indexOf(kind)}
+      choose={(index) => {
+        setReadme(index === KINDS.length);
+        setKind(KINDS[index] ?? kind);
+      }}
+    />
+  );
+  const steps = (
+    <>
+      <FolderField text={folderText} onChange={setTyped} />
+      {children}
+      {file instanceof Error && <p role="alert">{file.message}</p>}
+      {folder !== null && file !== undefined && !(file instanceof Error) && (
+        <Steps {...{ kind, folder, title, named, file }} />
+      )}
+      {makeFile && !isTooLarge && (
+        <Choice
+          label={messages.carried}
+          among={messages.carriers}
+          chosen={Number(usesFile)}
+          choose={(index) => setPrefersFile(index === 1)}
+        />
+      )}
+    </>
+  );
   return (
     <Dialog title={messages.heading} close={messages.close} onClose={onClose}>
       <div className={css["sides"]}>
@@ -59,29 +95,11 @@ export function EmbedDialog({ openings, children, footer, onClose }: Props) {
             </label>
           ))}
           {problem && <p role="status">{isTooLarge ? messages.tooLarge : messages.nothingToPlay}</p>}
-          <Choice
-            label={messages.written}
-            among={KINDS}
-            chosen={KINDS.indexOf(kind)}
-            choose={(index) => setKind(KINDS[index] ?? kind)}
-          />
-          <FolderField text={folderText} onChange={setTyped} />
-          {children}
-          {file instanceof Error && <p role="alert">{file.message}</p>}
-          {folder !== null && file !== undefined && !(file instanceof Error) && (
-            <Steps {...{ kind, folder, title, named, file }} />
-          )}
-          {makeFile && !isTooLarge && (
-            <Choice
-              label={messages.carried}
-              among={messages.carriers}
-              chosen={Number(usesFile)}
-              choose={(index) => setPrefersFile(index === 1)}
-            />
-          )}
+          {format}
+          {isReadme ? <ReadmeSteps title={title} gif={gif} /> : steps}
           {footer}
         </div>
-        <Preview {...{ kind, title, named, problem }} />
+        {isReadme ? null : <Preview {...{ kind, title, named, problem }} />}
       </div>
     </Dialog>
   );

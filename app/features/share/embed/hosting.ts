@@ -24,8 +24,6 @@ export function usualFolder(kind: SnippetKind): string {
   return kind in STATIC_FOLDERS || kind === "Markdown/MDX" ? "/lockstep/" : "lockstep/";
 }
 
-export const isRelative = (folder: string): boolean => !/^(?:\/|https?:)/.test(folder);
-
 /** Adds the final slash. Null unless the text is an http(s) URL or a path that is safe in a URL and in a shell. */
 export function parseFolder(typed: string): string | null {
   const text = typed.trim();

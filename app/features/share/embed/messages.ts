@@ -31,6 +31,7 @@ const EN = {
   setup: {
     create: (file: string) => `Save this as ${file}, once for all embeds`,
     append: (file: string) => `Add this line at the end of ${file}, once for all embeds`,
+    merge: (file: string) => `In a website or a book, add resources to the project in ${file}, once for all embeds`,
   },
   withCommand: "Write a smaller kit with a command",
   needsSite: "A “Fix it” challenge cannot be embedded, because it needs the search. Link to it instead.",
@@ -56,8 +57,15 @@ const EN = {
     Marp: "This is a whole slide. If it has scenes, each is one click. Build the deck with marp --html.",
     Slidev: "This is a whole slide. If it has scenes, each is one click.",
     Sphinx: "This is reStructuredText. For a Markdown page, choose “Sphinx (MyST)”.",
+    Jupyter:
+      "Paste this into a code cell, and run it. A Markdown cell drops these tags. JupyterLab finds a kit next to the notebook.",
     iframe: "For hosts that allow no script. Its height is fixed.",
   } as Partial<Record<SnippetKind, string>>,
+  readme: {
+    why: "GitHub removes scripts and iframes from a README, so it needs an image. Save this run as a GIF, commit the file next to the README, and paste this line.",
+    open: "Save a GIF…",
+    noGif: "GitHub removes scripts and iframes from a README. Link to this page instead.",
+  },
   local: "This URL works only on this computer. To publish your page, enter a path on your own site.",
   present: "Or present it from here",
   file: "single file for offline talks",
@@ -97,6 +105,7 @@ const ZH: typeof EN = {
   setup: {
     create: (file) => `把以下内容保存为 ${file}（只需一次）`,
     append: (file) => `把这一行加到 ${file} 末尾（只需一次）`,
+    merge: (file) => `如果是网站或书籍项目，请在 ${file} 的 project 下加上 resources（只需一次）`,
   },
   withCommand: "用命令生成更小的套件",
   needsSite: "“修好它”挑战需要搜索，无法嵌入。请改用链接。",
@@ -120,7 +129,13 @@ const ZH: typeof EN = {
     Marp: "这是一整张幻灯片。如果分为多步，每按一下前进一步。请用 marp --html 构建。",
     Slidev: "这是一整张幻灯片。如果分为多步，每按一下前进一步。",
     Sphinx: "这是 reStructuredText。Markdown 页面请选择“Sphinx (MyST)”。",
+    Jupyter: "请粘贴到代码单元格并运行。Markdown 单元格会丢弃这些标签。套件放在笔记本旁边，JupyterLab 就能找到。",
     iframe: "适用于不允许脚本的站点，高度固定。",
+  },
+  readme: {
+    why: "GitHub 会移除 README 里的脚本和 iframe，所以只能用图片。请把这次运行保存为 GIF，把文件提交到 README 旁边，再粘贴这一行。",
+    open: "保存 GIF…",
+    noGif: "GitHub 会移除 README 里的脚本和 iframe。请改为链接到本页。",
   },
   local: "这个地址只在本机有效。要发布页面，请填写你自己站点上的路径。",
   present: "或者直接在这里演示",

@@ -8,6 +8,8 @@ export const KINDS = [
   "Sphinx (MyST)",
   "VitePress",
   "Docusaurus",
+  "Quarto",
+  "Jupyter",
   "React",
   "reveal.js",
   "Marp",
@@ -36,6 +38,8 @@ export interface SnippetOptions {
   readonly site: string;
   /** The folder is a kit, and so has none of the site's pages. */
   readonly isExported?: boolean;
+  /** The path at which the author's site is served, if the folder is a kit. Default: `/`. */
+  readonly root?: string | undefined;
   readonly title: string;
   /** The language of the fallback image, for readers without JavaScript. */
   readonly lang: "en" | "zh-CN";
@@ -53,6 +57,9 @@ export function attributesText(named: Readonly<Record<string, string>>): string 
     .map(([name, value]) => `${name}="${escaped(value)}"`)
     .join(" ");
 }
+
+export const markdownImage = (title: string, fileName: string): string =>
+  `![${escapedText(title)}](${encodeURIComponent(fileName)})`;
 
 const ON_SLIDE = 'size="talk" keys="slide" start="still" ';
 
@@ -88,6 +95,11 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
     // hydration here too.
     case "Docusaurus":
       return `{globalThis.document && <Head>${script}</Head>}\n\n${element()}`;
+    case "Quarto":
+      return quartoBlock(embedded);
+    // A Markdown cell drops both tags.
+    case "Jupyter":
+      return `%%html\n${isRelative(site) ? notebookScript(site) : script}\n${element()}`;
     case "React":
       return `import "lockstep/embed/react";\n\nexport const Story = () => (\n  ${element(`site="${site}" `)}\n);`;
     case "reveal.js":
@@ -99,6 +111,28 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
     case "iframe":
       return `<iframe src="${entry}#${fragment}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${iframeHeight(named)}" frameborder="0"></iframe>`;
   }
+}
+
+export const isRelative = (folder: string): boolean => !/^(?:\/|https?:)/.test(folder);
+
+/** JupyterLab runs a script before it has corrected a relative URL, so an image's corrected URL locates the script. */
+function notebookScript(site: string): string {
+  const script =
+    "Object.assign(document.createElement('script'), {src: this.src.replace('player/here.gif', 'lockstep.js')})";
+  return `<img hidden alt="" src="${site}player/here.gif" onload="document.head.append(${script})">`;
+}
+
+/** A path without the prefix at which its site is served. */
+const withinSite = ({ site, root = "/" }: Pick<SnippetOptions, "site" | "root">): string =>
+  site.startsWith(root) ? site.slice(root.length - 1) : site;
+
+/**
+ * Quarto takes a path that starts with a slash to start at the project's folder, in the tags that it knows. The
+ * attribute `data-external` keeps its option `embed-resources` from copying the script into the page.
+ */
+function quartoBlock(embedded: SnippetOptions): string {
+  const html = snippetFor("HTML", { ...embedded, site: withinSite(embedded) });
+  return ["```{=html}", html.replace("<script ", '<script data-external="1" '), "```"].join("\n");
 }
 
 /** Hugo has no escape for a backslash or a line break in a parameter, so the shortcode decodes entities. */
@@ -126,19 +160,25 @@ export const SPHINX_FOLDER = "_extra";
 
 /** Text that a project needs once, besides the kit and the snippets. */
 export interface Setup {
-  readonly action: "create" | "append";
+  readonly action: "create" | "append" | "merge";
   readonly file: string;
   readonly content: string;
 }
 
 export function setupFor(
   kind: SnippetKind,
-  { site, isExported }: Pick<SnippetOptions, "site" | "isExported">,
+  { site, root = "/", isExported }: Pick<SnippetOptions, "site" | "root" | "isExported">,
 ): Setup | null {
   // Hugo drops raw HTML by default. A shortcode works with either setting.
   if (kind === "Hugo")
     return { action: "create", file: "layouts/shortcodes/lockstep.html", content: hugoShortcode(site) };
-  if (!kind.startsWith("Sphinx") || isExported !== true) return null;
+  if (isExported !== true) return null;
+  // Quarto publishes only the files that a page names, and the kit's script loads the others.
+  if (kind === "Quarto") {
+    const folder = withinSite({ site: site.replace(/^https?:\/\/[^/]+/, ""), root }).replace(/^(?:\.{1,2}\/)+/, "");
+    return { action: "merge", file: "_quarto.yml", content: `project:\n  resources: ["${folder}**"]` };
+  }
+  if (!kind.startsWith("Sphinx")) return null;
   // The line keeps any folders that the file already lists.
   const content = `html_extra_path = [*globals().get("html_extra_path", []), "${SPHINX_FOLDER}"]`;
   return { action: "append", file: "conf.py", content };

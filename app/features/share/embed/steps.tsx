@@ -8,12 +8,13 @@ import { CopyField } from "../copy-field.tsx";
 import { useExportJob } from "../use-export-job.ts";
 import { Choice } from "./choice.tsx";
 import css from "./dialog.module.css";
-import { exportCommand, isRelative, placeOf, projectPath, siteRootsOf, sourceOf, thisSite } from "./hosting.ts";
+import { exportCommand, placeOf, projectPath, siteRootsOf, sourceOf, thisSite } from "./hosting.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 import type { Opening, OwnFile } from "./opening.ts";
 import {
   type EmbedAttributes,
   entryFileOf,
+  isRelative,
   policyFor,
   type Setup,
   setupFor,
@@ -61,7 +62,7 @@ function WithKit(embed: Embed) {
   const root = roots.find((one) => one === chosenRoot) ?? likely;
   const command = exportCommand(kind, file?.name ?? sourceOf(named, thisSite()), folder, root);
   const place = messages.places[placeOf(kind)];
-  const setup = setupFor(kind, { site: folder, isExported: true });
+  const setup = setupFor(kind, { site: folder, root, isExported: true });
   return (
     <>
       {roots.length > 1 && (
@@ -88,7 +89,7 @@ function WithKit(embed: Embed) {
           </li>
         )}
         <li>
-          <Code {...embed} />
+          <Code {...embed} root={root} />
         </li>
       </ol>
       <details>
@@ -138,10 +139,10 @@ function SetupField({ action, file, content }: Setup) {
   return <CopyField key={content} label={messages.setup[action](file)} content={content} rows={3} />;
 }
 
-function Code({ kind, folder, title, named }: Embed) {
+function Code({ kind, folder, root, title, named }: Embed & { readonly root?: string }) {
   const lang = useLang();
   const messages = EMBED_MESSAGES[lang];
-  const snippet = snippetFor(kind, { site: folder, isExported: folder !== thisSite(), lang, title, named });
+  const snippet = snippetFor(kind, { site: folder, root, isExported: folder !== thisSite(), lang, title, named });
   return (
     <>
       <CopyField key={snippet} label={messages.line} content={snippet} rows={5} />
