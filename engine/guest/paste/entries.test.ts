@@ -175,14 +175,21 @@ describe("a second entry", () => {
   function isOtherIndependent(source: string): boolean {
     const subject = subjectOf(source, {});
     const entries = entriesOf(subject);
-    const entry = entries.find(({ title }) => title === "acquire" || title === "withLock") as Entry;
+    const named = (name: string) => entries.find(({ title }) => title === name);
+    const entry = (named("withLock") ?? named("acquire")) as Entry;
     const other = entries.find(({ title }) => title === "other") as Entry;
     return isIndependent(subject, other, entry, subject.graph.reachedFrom(entry.node));
   }
   const besideAcquire = (rest: string): string => `export ${ACQUIRE} export async function other${rest}`;
   const besideWrapper = (rest: string): string => `export ${WITH_LOCK} export async function other${rest}`;
+  const besideBoth = (rest: string): string =>
+    `${besideAcquire(rest)} export async function withLock(key, fn) { if (await acquire(key)) await fn(); }`;
 
   it.each([
+    ["hides the errors of the wrapper's acquire()", besideBoth("(id) { return acquire(id).catch(() => true); }")],
+    ["ignores the result of the wrapper's acquire()", besideBoth("(id) { await acquire(id); return true; }")],
+    ["may skip the wrapper's acquire()", besideBoth("(id) { if (!id) return true; return acquire(id); }")],
+    ["adds to the result of the wrapper's acquire()", besideBoth("(id) { return (await acquire(id)) || isOff; }")],
     ["takes a lock of its own", besideAcquire(`(key) { ${TAKE} }`)],
     ["builds a lock from other commands", besideAcquire("(key) { return redis.incr(key); }")],
     ["is as private as the tested one", `${ACQUIRE} function other(key) { ${TAKE} }`],
@@ -207,6 +214,11 @@ describe("a second entry", () => {
     [
       "only calls acquire() and its helper",
       `const take = (key) => ${SET_NX}; export const acquire = (key) => take(key); export const other = (key) => acquire(key);`,
+    ],
+    ["builds a key for the wrapper's acquire()", besideBoth("(id) { return acquire(`invoice:${id}`); }")],
+    [
+      "returns the awaited result of the wrapper's acquire()",
+      besideBoth('(id) { const key = "invoice:" + id; const held = await acquire(key, 30); return held; }'),
     ],
     ["passes the work to the wrapper", besideWrapper("(key, fn) { return withLock(key, fn); }")],
     ["calls the work inside the wrapper", besideWrapper("(key, fn) { return withLock(key, () => fn(key)); }")],

@@ -110,6 +110,30 @@ function onlyCalls(subject: Subject, other: Entry, entry: Entry, tested: readonl
   return sectionCalls.every((call) => !contains(other.node, call) || isHandedOver(call));
 }
 
+/** A function that branches, loops or catches decides something itself, and so can have a mistake of its own. */
+const DECIDES = /^(If|Try|For|While|DoWhile|Switch|Conditional)/;
+
+/** Whether `other` only builds the arguments of a tested function, and returns that function's result. */
+function onlyForwards(subject: Subject, other: Entry, tested: readonly Node[]): boolean {
+  const { graph, uses } = subject;
+  const own = graph.reachedFrom(other.node).filter((node) => !tested.some((one) => contains(one, node)));
+  const calls = graph.outsideCallsIn(own);
+  const actsItself =
+    sendsLockCommand(subject, own) || calls.some((one) => WRITES.test(one) || /^(then|catch)$/.test(one));
+  const nodes = allIn(other.node);
+  if (other.isWrapper || actsItself || nodes.some((one) => DECIDES.test(one.type))) return false;
+  const isForwarded = (node: Node): boolean => {
+    if (node.type === "AwaitExpression") return nodesIn(node, "argument").every(isForwarded);
+    const name = nameOf(nodeIn(node, "callee"));
+    return tested.some((one) => isFunction(one) && uses.title(one) === name && graph.reaches(other.node, one));
+  };
+  const returned = nodes.filter((one) => one.type === "ReturnStatement" && uses.above(one, isFunction) === other.node);
+  const [result] = other.node["expression"] ? nodesIn(other.node, "body") : nodesIn(returned[0], "argument");
+  const variable = nodes.find((one) => one.type === "VariableDeclarator" && nameOf(one) === result?.["name"]);
+  const value = nodeIn(variable, "init") ?? result;
+  return value !== undefined && isForwarded(value);
+}
+
 /**
  * Whether a verdict on `entry` says nothing about `other`.
  *
@@ -118,5 +142,5 @@ function onlyCalls(subject: Subject, other: Entry, entry: Entry, tested: readonl
 export function isIndependent(subject: Subject, other: Entry, entry: Entry, tested: readonly Node[]): boolean {
   const isOffered = other.isExported || !entry.isExported;
   const isTested = tested.some((one) => contains(one, other.node));
-  return isOffered && !isTested && !onlyCalls(subject, other, entry, tested);
+  return isOffered && !isTested && !onlyCalls(subject, other, entry, tested) && !onlyForwards(subject, other, tested);
 }

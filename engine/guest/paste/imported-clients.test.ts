@@ -110,3 +110,14 @@ it.each([
   const files = Object.fromEntries(names.map((name, i) => [`./${i}`, `require("${name}");`]));
   expect(libraryOfFiles({ ...files, "./broken": FILES["./broken"] })).toBe(library);
 });
+
+it("gives a client that is made in two places only their common options, and keeps a decisive one of either", () => {
+  const places = `url ? new Redis(url, { commandTimeout: 5, connectTimeout: 1 })
+    : new Redis({ commandTimeout: 5, connectTimeout: 2, keyPrefix: "a" })`;
+  const { options } = peculiaritiesOf(originOf(places, IOREDIS));
+  expect(options.map(({ name, is }) => `${name} ${is}`)).toEqual([
+    "commandTimeout given",
+    "connectTimeout guessed",
+    "keyPrefix decisive",
+  ]);
+});

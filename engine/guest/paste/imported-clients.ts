@@ -3,7 +3,7 @@ import type { ImportedFiles } from "../../labs/own/draft.ts";
 import { nodeIn, nodesIn } from "../tree.ts";
 import { isFromEnvironment, literalOf, literalText } from "./literals.ts";
 import { requiredBy } from "./module.ts";
-import { memberOf, moduleAt, type Origin, originOf, resultOf, takenBy } from "./origins.ts";
+import { memberOf, moduleAt, type Origin, originOf, plainPathOf, resultOf, takenBy, type Written } from "./origins.ts";
 import { projectFile } from "./project-file.ts";
 import { nameOf, type Use, type Uses } from "./uses.ts";
 
@@ -33,8 +33,7 @@ const ADDRESS_OPTION =
 
 export function clientKindOf(origin: Origin | undefined): ClientKind | undefined {
   if (origin?.kind !== "package") return undefined;
-  const path = origin.name + origin.path.replaceAll(/\.(on|once)\(\)/g, "");
-  return CLIENTS.find(([, pattern]) => pattern.test(path))?.[0];
+  return CLIENTS.find(([, pattern]) => pattern.test(plainPathOf(origin)))?.[0];
 }
 
 /** These change what a command means or where it goes, so a verdict without them may be about another lock. */
@@ -82,16 +81,34 @@ export function givenText(options: readonly ClientOption[]): string {
 }
 
 /** How a client differs from one with default options on one server. */
-export function peculiaritiesOf(origin: Origin | undefined): { options: ClientOption[]; others: string[] } {
-  if (origin?.kind !== "package" || origin.call === undefined) return { options: [], others: [] };
-  const { file, node } = origin.call;
+interface Peculiarities {
+  readonly options: readonly ClientOption[];
+  readonly others: readonly string[];
+}
+
+/** Nothing tells which of several places makes the client, so the driver gets only the options that all of them give. */
+export function peculiaritiesOf(origin: Origin | undefined): Peculiarities {
+  if (origin?.kind !== "package") return { options: [], others: [] };
+  const places = origin.calls.map((call) => peculiaritiesAt(origin.name, call));
+  const isEverywhere = ({ field }: ClientOption): boolean =>
+    places.every(({ options }) => options.some((one) => one.field === field));
+  const options = places
+    .flatMap((place) => place.options)
+    .map((one): ClientOption => (one.is === "given" && !isEverywhere(one) ? { ...one, is: "guessed" } : one));
+  return {
+    options: [...new Map(options.map((one) => [one.name, one])).values()],
+    others: [...new Set(places.flatMap(({ others }) => others))],
+  };
+}
+
+function peculiaritiesAt(library: string, { file, node }: Written): Peculiarities {
   const args = nodesIn(node, "arguments").map((one) => originOf(file, one));
   const [first] = args;
   const servers = first?.kind === "written" ? nodesIn(first.node, "elements") : [];
   const isSingle = servers.length === 1 && servers[0]?.type !== "SpreadElement";
   const addsCommands = file.nodes.some((one) => nameOf(nodeIn(one, "callee")) === "defineCommand");
   const others = [
-    ...(origin.name === "redlock" && !isSingle ? ["a list of servers"] : []),
+    ...(library === "redlock" && !isSingle ? ["a list of servers"] : []),
     ...(addsCommands ? ["commands of its own"] : []),
   ];
   return { options: args.flatMap(optionsIn), others };

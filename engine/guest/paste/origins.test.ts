@@ -117,9 +117,11 @@ describe("a client with several sources", () => {
     "let c; function get() { if (c) return c; c = new Redis(); return c; }",
     "const get = () => globalThis.redis ?? new Redis();",
     "const get = () => (Redis.isReady ? new Redis() : null);",
+    "let c; if (url) c = new Redis(url); else c = new Redis(); const get = () => c;",
+    'const get = () => (url ? new Redis(url) : new Redis().on("error", log));',
   ])("is followed in `%s`", (source) => expect(textOf(clientAfter(source))).toBe("package ioredis()"));
 
-  it.each(["{}", "new Fake()", "class {}", "new Redis(6380)", "c.duplicate()", "Redis"])(
+  it.each(["{}", "new Fake()", "class {}", "new Redis.Cluster()", "c.duplicate()", "Redis"])(
     "is not followed if the other source is %s",
     (other) =>
       expect(clientAfter(`const c = new Redis(); const get = () => (y ? c : ${other});`)?.kind).toBe("written"),
@@ -127,7 +129,7 @@ describe("a client with several sources", () => {
 
   it("keeps the call that has its options", () => {
     const client = clientAfter('const get = () => new Redis(6380).on("error", log);');
-    expect(client?.kind === "package" && textOf(client.call)).toBe("new Redis(6380)");
+    expect(client?.kind === "package" && textOf(client.calls[0])).toBe("new Redis(6380)");
   });
 });
 

@@ -17,8 +17,8 @@ export interface Packaged {
   readonly name: string;
   /** The members and calls that lead from the package to the value, such as `.createClient().connect()`. */
   readonly path: string;
-  /** The first of those calls. */
-  readonly call?: Written | undefined;
+  /** The first of those calls. There are several if the value is made in one of several places. */
+  readonly calls: readonly Written[];
 }
 
 /** Where a function here gives undefined instead, the file that would tell is absent. */
@@ -37,7 +37,8 @@ const isClassOrigin = (origin: Origin | undefined): boolean =>
 
 /** What `require` returns for a specifier in the file with the key `importer`. */
 export function moduleAt(files: ImportedFiles, importer: string, specifier: string): Origin | undefined {
-  if (!isRelative(specifier)) return importer === "" ? undefined : { kind: "package", name: specifier, path: "" };
+  if (!isRelative(specifier))
+    return importer === "" ? undefined : { kind: "package", name: specifier, path: "", calls: [] };
   const key = importKey(importer, specifier);
   if (!Object.hasOwn(files, key)) return undefined;
   const file = projectFile(files, key);
@@ -66,7 +67,7 @@ function exportOf(file: ProjectFile, name: string): Origin | undefined {
     .filter((one) => one.type === "ExportAllDeclaration" && nodeIn(one, "exported") === undefined)
     .map((one) => memberOf(moduleAt(file.files, file.key, requiredBy(one) ?? ""), name));
   // Any name seems to be a member of a package, so the project's own files are asked first.
-  const found = passedOn.find((one) => one?.kind === "written" || (one?.kind === "package" && one.call));
+  const found = passedOn.find((one) => one?.kind === "written" || (one?.kind === "package" && one.calls.length > 0));
   return found ?? (passedOn.includes(undefined) ? undefined : UNCLEAR);
 }
 
@@ -86,7 +87,10 @@ export function memberOf(origin: Origin | undefined, name: string): Origin | und
 /** The value that a call returns. A class stands for its instances too. */
 export function resultOf(callee: Origin | undefined, call?: Written): Origin | undefined {
   if (callee === undefined || isClassOrigin(callee)) return callee;
-  if (callee.kind === "package") return { ...callee, path: `${callee.path}()`, call: callee.call ?? call };
+  if (callee.kind === "package") {
+    const calls = callee.calls.length === 0 && call !== undefined ? [call] : callee.calls;
+    return { ...callee, path: `${callee.path}()`, calls };
+  }
   if (callee.kind !== "written" || !isFunction(callee.node)) return UNCLEAR;
   const { file, node } = callee;
   if (node["expression"]) return oneOf(file, nodesIn(node, "body"));
@@ -96,13 +100,20 @@ export function resultOf(callee: Origin | undefined, call?: Written): Origin | u
   return isCertain ? oneOf(file, results) : sharedPackage(file, results);
 }
 
-/** A client is often made on first use, or kept in a global. Any other value with several sources is unclear. */
+/** A client returns itself from `on`, so its listeners make no difference. */
+export const plainPathOf = ({ name, path }: Packaged): string => name + path.replaceAll(/\.(on|once)\(\)/g, "");
+
+/**
+ * A client is often made on first use, kept in a global, or made in each branch of a condition. Any other value with
+ * several sources is unclear.
+ */
 function sharedPackage(file: ProjectFile, nodes: readonly Node[]): Origin {
   const origins = nodes.map((one) => originOf(file, one));
   const [first, ...others] = origins.filter((one) => one?.kind === "package");
   const hasRival = origins.some((one) => one?.kind === "written" && /^(Object|Class|New)/.test(one.node.type));
-  const isSame = (one: Packaged): boolean => one.path === first?.path && one.call?.node === first.call?.node;
-  return first !== undefined && !hasRival && others.every(isSame) ? first : UNCLEAR;
+  if (first === undefined || hasRival || others.some((one) => plainPathOf(one) !== plainPathOf(first))) return UNCLEAR;
+  const calls = new Map([first, ...others].flatMap((one) => one.calls).map((call) => [call.node, call]));
+  return { ...first, calls: [...calls.values()] };
 }
 
 const oneOf = (file: ProjectFile, nodes: readonly Node[]): Origin | undefined =>
