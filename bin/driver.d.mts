@@ -19,11 +19,11 @@ export const logger: Untyped;
 /** Reports the commands that `wrapper` sends before its first `await` at the module's line, not at the driver's. */
 export function standIn<Result>(wrapper: (...args: Untyped[]) => Result): (...args: Untyped[]) => Result;
 
-/** Lets the search try two things that depend on the caller: a second call in one process, and work that throws. */
+/** Lets the search try what depends on the caller: a second call in one process, and work that throws. */
 export const trial: {
   /**
-   * Runs `call`, which takes the lock, enters the section and releases. In one trial, it runs a second time while the
-   * first call is at work.
+   * Runs `call`, which takes the lock, enters the section and releases. In two trials, it runs a second time while
+   * the first call is at work: at once, and after the first call's key has expired.
    *
    * @param call gets a name that differs between all calls, for use as the lock's owner
    * @param most 1 if your application never has two calls at once

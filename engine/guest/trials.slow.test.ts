@@ -132,3 +132,47 @@ it.each([
     "no-grant 2",
   ],
 ])("finds %s", (_, module, expected) => expect(mistakesOf(module)).toBe(expected));
+
+const withState = (state: string, keep: string, token: string) => `${REDIS} ${state}
+export async function acquire(name) { const token = randomUUID(); if (!(${TAKE})) return false; ${keep}; return true; }
+export async function release(name) { const token = ${token}; ${RELEASE}; }`;
+
+it.each([
+  ["a variable", withState("let latest;", "latest = token", "latest"), 4],
+  ["a map by name", withState("const tokens = new Map();", "tokens.set(name, token)", "tokens.get(name)"), 4],
+  [
+    "a service's field, although it renews",
+    `${REDIS}\nexport class Locks { async withLock(name, fn) { let token = randomUUID(); if (!(${TAKE})) return; this.token = token;
+      const timer = setInterval(() => redis.eval(DROP.replace('"del", KEYS[1]', '"pexpire", KEYS[1], 5000'), 1, name, token), 1000);
+      try { await fn(); } finally { clearInterval(timer); await redis.eval(DROP, 1, name, this.token); } } }`,
+    5,
+  ],
+  [
+    "a variable for etcd's lock",
+    `import { etcd } from "./app"; let latest;
+      export async function acquire(name) { try { latest = await etcd.lock(name).ttl(10).acquire(); return true; } catch { return false; } }
+      export async function release() { await latest.release(); }`,
+    3,
+  ],
+])("finds a process's latest token in %s", (_, module, line) =>
+  expect(mistakesOf(module)).toBe(`deletes-other ${line} shared-token`),
+);
+
+it.each(
+  Object.entries({
+    "refuses a second call while it has a token": `${REDIS} let latest;
+      export async function acquire(name) { const token = randomUUID(); if (latest || !(${TAKE})) return false; latest = token; return true; }
+      export async function release(name) { const token = latest; latest = undefined; ${RELEASE}; }`,
+    "queues its calls": `${REDIS} let token, queue = Promise.resolve();
+      export function withLock(name, fn) { const turn = queue.then(async () => { token = randomUUID(); if (!(${TAKE})) return; ${GUARDED} });
+        queue = turn.catch(() => {}); return turn; }`,
+    "returns each call's token": `${REDIS}
+      export async function acquire(name) { const token = randomUUID(); return (${TAKE}) ? token : null; }
+      export async function release(name, token) { ${RELEASE}; }`,
+  }),
+)("leaves a module alone that %s", (_, module) => expect(mistakesOf(module)).toBe(""));
+
+it("blames a blind delete itself, and not the token that it does not have", () => {
+  const blind = withState("", "", "0").replace(RELEASE, "await redis.del(name)");
+  expect(mistakesOf(blind)).toBe("deletes-other 4");
+});

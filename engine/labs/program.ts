@@ -160,8 +160,11 @@ export function anyProgram<L extends CommonLocals, Request extends object>(progr
   return standardize(program, PROGRAM_ALIASES);
 }
 
-/** A second call in the same process while the first works, or work that ends with an exception. */
-export const TRIALS = ["two-calls", "work-throws"] as const;
+/**
+ * A second call in the same process while the first works, work that ends with an exception, or a second call after the
+ * first one's key has expired.
+ */
+export const TRIALS = ["two-calls", "work-throws", "slow-call"] as const;
 
 /** The parameters of a lab's clients. Each program uses those that apply to it. */
 export interface LockParams {

@@ -63,6 +63,13 @@ const EN = {
         `If one of ${who}’s calls outlasts its TTL, its release deletes the lock of a later call.`,
       remedy: "Make a new random value in each call.",
     },
+    "shared-token": {
+      title: "A slow call releases the lock of a later call in its process",
+      happens: ({ who }: Parts) =>
+        `After ${who}’s key has expired, a second call of ${who} takes the lock. The first call’s release then deletes it.`,
+      remedy:
+        "Keep each call’s token or lease with that call: return it from acquiring, and pass it to the release. A shared variable, field or map holds only the latest one.",
+    },
     "skips-lock": {
       happens: ({ who }: Parts) => `${who} enters without having asked for the lock.`,
       remedy: "Make the branch that skips the lock refuse the caller, or throw.",
@@ -202,6 +209,11 @@ const ZH: typeof EN = {
       title: "同一进程的两次调用使用相同的持有者标识",
       happens: ({ who }) => `如果 ${who} 的某次调用超过了 TTL，它释放时会删掉后一次调用的锁。`,
       remedy: "每次调用都生成新的随机值。",
+    },
+    "shared-token": {
+      title: "慢的调用释放了同一进程中后一次调用的锁",
+      happens: ({ who }) => `${who} 的键过期后，${who} 的第二次调用拿到了锁。随后第一次调用释放时把它删掉了。`,
+      remedy: "让每次调用自己保管令牌或租约：加锁时返回它，释放时传入它。共用的变量、字段或 Map 只保存最新的那个。",
     },
     "skips-lock": {
       happens: ({ who }) => `${who} 没有申请锁就进入了。`,

@@ -95,7 +95,7 @@ export function diagnosisOf({ plan, jobs, pairs = [] }: SearchResults): Diagnosi
 const COSTS: readonly ((mistake: FoundMistake) => number)[] = [
   ({ kind }) => Number(kind === "unexplained"),
   // If the same line also deletes the lock of another process, new owner values alone would not fix it.
-  ({ cause }) => Number(cause === "same-owner"),
+  ({ cause }) => Number(cause === "same-owner" || cause === "shared-token"),
   ({ run }) => run.trial.faults.length,
   ({ kind }) => MISTAKE_KINDS.indexOf(kind),
   ({ run }) => Number(run.trial.setup !== "probe"),

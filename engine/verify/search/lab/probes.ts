@@ -6,7 +6,7 @@ import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import { clientIds, type LabClientSpec, type LabConfig, paramsOf, timeLimitsOf } from "../../../labs/config.ts";
 import { hasTrials } from "../../../labs/own/driver.ts";
-import { TRIALS } from "../../../labs/program.ts";
+import type { LockParams } from "../../../labs/program.ts";
 import type { RunSpec } from "../../../scenario/config.ts";
 import type { SystemRegistry } from "../../../scenario/registry.ts";
 import { rulesOf } from "../own/kinds/index.ts";
@@ -24,10 +24,11 @@ const PATIENCE: Micros = 60 * SECOND;
 /** A drafted client waits before its first call. A rival that starts this much later connects before an outage, and calls during it. */
 const HEAD_START: Micros = 100 * MS;
 
-const TRIAL_MISTAKES: Readonly<Record<(typeof TRIALS)[number], readonly MistakeKind[]>> = {
-  "two-calls": ["shared-in-process", "deletes-other"],
-  "work-throws": ["never-released"],
-};
+/** The trials that need no fault, each with the mistakes that it can show. */
+const TRIAL_MISTAKES: ReadonlyMap<NonNullable<LockParams["trial"]>, readonly MistakeKind[]> = new Map([
+  ["two-calls", ["shared-in-process", "deletes-other"]],
+  ["work-throws", ["never-released"]],
+]);
 
 export interface Probe {
   readonly spec: RunSpec;
@@ -58,6 +59,8 @@ export class Probes {
   readonly #ttl: Micros;
   /** How long a client takes to enter its section when the lock is free. */
   #entry: Micros = 0;
+  /** A lone client's first wait inside its section. */
+  #firstInside: Visit | undefined;
 
   constructor(registry: SystemRegistry, spec: RunSpec, lab: LabConfig) {
     this.#registry = registry;
@@ -69,7 +72,10 @@ export class Probes {
     this.#ttl = paramsOf(lab, this.#model).ttl;
     const sites = this.#runAlone();
     this.#runTogether();
-    if (hasTrials(lab.source?.text ?? "")) this.#runTrials();
+    const offersTrials = hasTrials(lab.source?.text ?? "");
+    if (offersTrials) this.#runTrials();
+    // Calls that already fail side by side share their owner, which is all that a slow call could show.
+    const triesSlowCall = offersTrials && rulesOf(lab).hasTtl && !this.baselines.some(isOfTwoCalls);
     // The release is the likeliest place for a mistake, so takeovers begin at the last request.
     this.all = [
       ...sites.toReversed().flatMap((site) => this.#takeovers(site)),
@@ -77,6 +83,7 @@ export class Probes {
       // The usual setups find a stuck lock through its waiters, but a user's clients may give up instead of waiting.
       ...(lab.source === undefined ? [] : sites.flatMap((site) => this.#abandonments(site))),
       ...(rulesOf(lab).hasTtl ? [] : this.#silences(sites)),
+      ...(triesSlowCall ? this.#slowCalls() : []),
     ];
   }
 
@@ -100,7 +107,9 @@ export class Probes {
       const alone = this.#open(this.#specOf([holder]), true);
       this.baselines.push(alone.run([]));
       const visits = alone.recorder?.visits ?? [];
-      this.#entry = (visits.find(({ believes }) => believes)?.at ?? warmUp) - warmUp;
+      const inside = visits.find(({ believes }) => believes);
+      this.#firstInside ??= inside;
+      this.#entry = (inside?.at ?? warmUp) - warmUp;
       for (const visit of visits) {
         const time = visit.at - warmUp;
         const isAcquiring = time < this.#entry;
@@ -136,11 +145,22 @@ export class Probes {
   /** The other rules take a process for one holder that does not fail, so a trial counts only for its own mistake. */
   #runTrials(): void {
     const client = this.#client(0);
-    for (const trial of TRIALS) {
+    for (const [trial, kinds] of TRIAL_MISTAKES) {
       const run = this.#open(this.#specOf([{ ...client, params: { ...client.params, trial } }])).run([]);
-      if (refusalOf(run) !== undefined || TRIAL_MISTAKES[trial].some((kind) => kind === run.diagnosis?.mistake?.kind))
+      if (refusalOf(run) !== undefined || kinds.some((kind) => kind === run.diagnosis?.mistake?.kind))
         this.baselines.push(run);
     }
+  }
+
+  /** The lock expires, and a second call of the process takes it. This too counts only for its own mistake. */
+  #slowCalls(): Probe[] {
+    const visit = this.#firstInside;
+    if (visit === undefined) return [];
+    const client = this.#client(0);
+    const holder = { ...client, params: { ...client.params, trial: "slow-call" as const } };
+    const probe = this.#probe({ visit, holder }, [], { kind: "pause", duration: this.#timing.medium });
+    const run = this.#open(probe.spec).run([probe.fault]);
+    return run.diagnosis?.mistake?.cause === "shared-token" ? [probe] : [];
   }
 
   /** The lock expires, and the holder goes on while a rival is at work. A third client shows what that did to the lock. */
@@ -186,7 +206,11 @@ export class Probes {
     return (["pause", "partition"] as const).map((kind) => this.#probe(site, [late], { kind }));
   }
 
-  #probe({ visit: { client, step, nth }, holder }: Site, arrivals: readonly Micros[], shape: FaultShape): Probe {
+  #probe(
+    { visit: { client, step, nth }, holder }: Pick<Site, "visit" | "holder">,
+    arrivals: readonly Micros[],
+    shape: FaultShape,
+  ): Probe {
     const spec = this.#specOf([holder, ...arrivals.map((start) => this.#client(start))]);
     const program = programOfClient(spec.config.lab, client);
     return { spec, fault: { client, target: "client", program, step, nth, after: 0, duration: null, ...shape } };
@@ -211,5 +235,8 @@ export class Probes {
     return new LabExecution(this.#registry, spec, { setup: "probe", recordsVisits });
   }
 }
+
+const isOfTwoCalls = ({ trial }: LabTrialResult): boolean =>
+  trial.spec.config.lab?.clients[0]?.params?.trial === "two-calls";
 
 const isToResource = ({ request }: Visit): boolean => request?.startsWith("resource") === true;

@@ -20,7 +20,7 @@ export function diagnose(run: Run): RunDiagnosis {
   const shared = secondSection && sharedSectionIn(run, run.injected);
   // The other rules take a process for one holder, so they stop where it becomes two.
   const [mistake = null] = [...rules.mistakesOf(run), ...halfFenced(run), ...unexplained]
-    .filter(({ at }) => at < (secondSection?.at ?? Infinity))
+    .filter(({ at, cause }) => at < (secondSection?.at ?? Infinity) || cause === "shared-token")
     .concat(shared ? sharedMistake(run, secondSection) : [])
     .sort((a, b) => a.at - b.at);
   const limits = violations.flatMap(({ at, limit }) => (at < (mistake?.at ?? Infinity) ? (limit ?? []) : []));

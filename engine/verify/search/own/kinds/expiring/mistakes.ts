@@ -24,7 +24,7 @@ import {
 
 export const keyMistakes = (run: Run): Mistake[] =>
   isHolderShown(run.lab.source)
-    ? [...trespasses(run), ...badSections(run), ...leftovers(run), ...sharedOwner(run)]
+    ? [...trespasses(run), ...badSections(run), ...leftovers(run), ...sharedOwner(run), ...sharedToken(run)]
     : [];
 
 const TRESPASSES: Readonly<Partial<Record<KeyChange["what"], MistakeKind>>> = {
@@ -62,6 +62,22 @@ function sharedOwner({ lab, changes, injected }: Run): Mistake[] {
   const { client, line } = release.by;
   const isShared = (grant.repeatedAt ?? Infinity) < Math.min(release.at, grant.at + SECOND_CALL);
   return isShared ? [{ kind: "deletes-other", at: release.at, client, other: client, line, cause: "same-owner" }] : [];
+}
+
+/**
+ * If a process keeps only its latest token, a call whose key has expired releases with the token of the next call. In
+ * the trial, that call is still at work when the first one releases.
+ */
+function sharedToken(run: Run): Mistake[] {
+  const { lab, changes, secondSection } = run;
+  if (paramsOf(lab, 0).trial !== "slow-call" || secondSection === undefined) return [];
+  const { client, at: enteredAt } = secondSection;
+  const section = sectionOf(run, client, enteredAt);
+  const hasExpired = changes.some(({ what, at }) => what === "expired" && at < enteredAt);
+  const release = changes.find(({ what, by }) => what === "deleted" && by !== undefined && by.at >= enteredAt);
+  if (!hasExpired || section === undefined || !release?.by || release.by.at >= endOf(section)) return [];
+  const { line } = release.by;
+  return [{ kind: "deletes-other", at: release.at, client, other: client, line, cause: "shared-token" }];
 }
 
 function badSections(run: Run): Mistake[] {
