@@ -19,8 +19,8 @@ export const stillLoading = (lang: string): string =>
 
 export const frameRefused = ({ url: { origin }, lang }: Silence): string =>
   lang === "en"
-    ? `Lockstep did not load. Check its address, allow img-src and frame-src ${origin}, and send no X-Frame-Options there. player.html also needs script-src ${origin} ${FRAME_NEEDS}`
-    : `Lockstep 未能加载。请检查地址，允许 frame-src ${origin} 及 img-src，并去掉该站的 X-Frame-Options。player.html 还需要 script-src ${origin} ${FRAME_NEEDS}`;
+    ? `Lockstep did not load. Its server must send no X-Frame-Options, and this page must allow img-src and frame-src ${origin}. player.html also needs script-src ${origin} ${FRAME_NEEDS}`
+    : `Lockstep 未能加载。请去掉该站的 X-Frame-Options，并在本页允许 frame-src ${origin} 及 img-src。player.html 还需要 script-src ${origin} ${FRAME_NEEDS}`;
 
 function filesMissing({ url, lang }: Silence): string {
   const folder = new URL(".", url).href;

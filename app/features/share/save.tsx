@@ -1,6 +1,6 @@
 import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { MS, RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
+import { RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
 import { sharedRecording } from "../../playback/link.ts";
 import type { RunInfo } from "../../playback/playback.ts";
@@ -18,6 +18,7 @@ import { snapshotOf } from "../export/snapshot.ts";
 import { fileNameOf, htmlFile, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
 import css from "./save.module.css";
+import { inSeconds, typedSpan } from "./typed-span.ts";
 import { type ExportJob, useExportJob } from "./use-export-job.ts";
 
 const STILLS = ["svg", "png"] as const;
@@ -73,7 +74,7 @@ export function Save({ info, masked, gifRequests, onOpenFile }: Props) {
           ),
         )}
       </Row>
-      <AnimationRow {...{ info, strings, gifRequests }} onSave={replay} onWrong={stop} />
+      <AnimationRow {...{ info, strings, gifRequests }} onSave={replay} />
       <Row label={isOwnStory(info) ? strings.storyFile : strings.run}>
         {button(strings.save, RUN_FILE_ENDING, async () => runFile(await recording(), appearance.lang))}
         <FileButton label={strings.open} onFile={onOpenFile} />
@@ -107,15 +108,9 @@ function Row({ label, children }: { readonly label: string; readonly children: R
 interface AnimationRowProps extends Pick<Props, "info" | "gifRequests"> {
   readonly strings: typeof MESSAGES.en;
   readonly onSave: (request: AnimationRequest) => void;
-  readonly onWrong: (sentence: string) => void;
 }
 
-const inSeconds = ({ from, to }: RunInfo["span"]): [number, number] => [
-  Math.ceil(from / MS) / 1_000,
-  Math.floor(to / MS) / 1_000,
-];
-
-function AnimationRow({ info, strings, gifRequests, onSave, onWrong }: AnimationRowProps) {
+function AnimationRow({ info, strings, gifRequests, onSave }: AnimationRowProps) {
   const gifButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // A dialog that opens or closes moves the focus too, so this comes a frame later.
@@ -125,18 +120,21 @@ function AnimationRow({ info, strings, gifRequests, onSave, onWrong }: Animation
   const [first, last] = inSeconds(info.span);
   const [start, end] = inSeconds(info.proposed ?? info.span);
   const [typed, setTyped] = useState({ from: String(start), to: String(end), lasts: "" });
-  const [from, to] = [Number(typed.from), Number(typed.to)];
-  const span = { from: Math.round(from * SECOND), to: Math.round(to * SECOND) };
+  const chosen = typedSpan(Number(typed.from), Number(typed.to), info.span);
+  const span = chosen ?? info.span;
   const usual = Math.max(1, Math.ceil(info.narration === undefined ? PLAIN_SECONDS : secondsOf(info.narration, span)));
   const seconds = Number(typed.lasts || usual);
-  const fits = first <= from && span.from < span.to && to <= last && seconds > 0 && seconds <= SECONDS_MAX;
+  const fits = chosen !== null && seconds > 0 && seconds <= SECONDS_MAX;
+  const [wasRefused, setRefused] = useState(false);
   const isStack = info.narration
     ? info.narration.scenes.some(({ show }) => show === "stack")
     : info.proposed !== undefined;
   // A story has been recorded as a whole.
   const recorded = info.narration ? info.span : span;
-  const save = (as: AnimationRequest["as"]): void =>
-    fits ? onSave({ ...span, as, seconds }) : onWrong(strings.badSpan(first, last, SECONDS_MAX));
+  const save = (as: AnimationRequest["as"]): void => {
+    setRefused(!fits);
+    if (fits) onSave({ ...span, as, seconds });
+  };
   return (
     <Row label={strings.animation}>
       <Button ref={gifButton} {...(gifRequests > 0 && { look: "solid" })} onClick={() => save("gif")}>
@@ -144,6 +142,7 @@ function AnimationRow({ info, strings, gifRequests, onSave, onWrong }: Animation
       </Button>
       <Button onClick={() => save("mp4")}>MP4</Button>
       <Button onClick={() => save("webm")}>WebM</Button>
+      {wasRefused && !fits && <p role="alert">{strings.badSpan(first, last, SECONDS_MAX)}</p>}
       <div className={css["figures"]}>
         {(["from", "to", "lasts"] as const).map((name) => (
           <TextField

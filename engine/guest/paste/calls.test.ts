@@ -28,6 +28,11 @@ describe("the call", () => {
     });
   });
 
+  it("names a method of the default export without that export", () => {
+    const { guesses } = draft("export default { async acquire() { return setnx() === 1; }, release() {} };");
+    expect(guesses).toContain("The caller releases the lock with release() in a finally block.");
+  });
+
   it.each([
     ["release(owner) {}", "subject.release(given.owner)", "release(owner)"],
     ["release(cb) { cb(null, 1); }", "withCallback((done) => subject.release(done))", "release(done)"],

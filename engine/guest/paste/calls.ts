@@ -73,7 +73,8 @@ const DRIVER_PREFIX = /\b(subject|given)\./g;
 const CALLBACK_ADAPTER = /^withCallback\(.*?=> (.*)\)$/;
 
 /** A call of the driver, as the module's author would write it. */
-const displayed = (call: string): string => call.replaceAll(DRIVER_PREFIX, "").replace(CALLBACK_ADAPTER, "$1");
+const displayed = (call: string): string =>
+  call.replace("subject.default.", "").replaceAll(DRIVER_PREFIX, "").replace(CALLBACK_ADAPTER, "$1");
 
 function sequelOf(subject: Subject, entry: Entry, endsWithCommit: boolean): Sequel {
   const { hints, open, guesses } = subject;

@@ -47,6 +47,25 @@ export function EmbedDialog({ openings, children, footer, gif, onClose }: Props)
   const isTooLarge = problem === "too-large";
   const usesFile = makeFile !== undefined && (isTooLarge || (prefersFile ?? folder !== thisSite()));
   const file = useAsync<OwnFile | null>(usesFile ? makeFile : noFile);
+  const choices = (
+    <>
+      {openings.length > 1 && (
+        <Choice
+          label={messages.opens}
+          among={openings.map(({ label }) => label)}
+          chosen={chosen}
+          choose={(index) => setOpeningId(openings[index]?.id)}
+        />
+      )}
+      {switches.map((name) => (
+        <label key={name}>
+          <input type="checkbox" checked={isOn[name]} onChange={() => setOn({ ...isOn, [name]: !isOn[name] })} />{" "}
+          {messages.switches[name]}
+        </label>
+      ))}
+      {problem && <p role="status">{isTooLarge ? messages.tooLarge : messages.nothingToPlay}</p>}
+    </>
+  );
   const format = (
     <Choice
       label={messages.written}
@@ -80,23 +99,9 @@ export function EmbedDialog({ openings, children, footer, gif, onClose }: Props)
     <Dialog title={messages.heading} close={messages.close} onClose={onClose}>
       <div className={css["sides"]}>
         <div className={css["decisions"]}>
-          {openings.length > 1 && (
-            <Choice
-              label={messages.opens}
-              among={openings.map(({ label }) => label)}
-              chosen={chosen}
-              choose={(index) => setOpeningId(openings[index]?.id)}
-            />
-          )}
-          {switches.map((name) => (
-            <label key={name}>
-              <input type="checkbox" checked={isOn[name]} onChange={() => setOn({ ...isOn, [name]: !isOn[name] })} />{" "}
-              {messages.switches[name]}
-            </label>
-          ))}
-          {problem && <p role="status">{isTooLarge ? messages.tooLarge : messages.nothingToPlay}</p>}
           {format}
-          {isReadme ? <ReadmeSteps title={title} gif={gif} /> : steps}
+          {isReadme ? null : choices}
+          {isReadme ? <ReadmeSteps title={openings[0]?.title ?? ""} gif={gif} /> : steps}
           {footer}
         </div>
         {isReadme ? null : <Preview {...{ kind, title, named, problem }} />}
