@@ -10,21 +10,21 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const token = (page: Page, kind: string) => page.locator(`[data-token][data-kind=${kind}]`).first();
 const animations = (page: Page) => () => page.evaluate(() => document.getAnimations().length);
 
-/** Records the kinds of the tokens that have moved, and of those whose animation has gone backwards. */
+/** Records the kinds of the tokens that have moved, and of those that have gone backwards, even in a new animation. */
 async function watchTokens(page: Page) {
   return await page.evaluateHandle(() => {
     const seen = { moved: [] as string[], jumpedBack: [] as string[] };
-    const times = new WeakMap<Animation, number>();
+    const progressOf = new WeakMap<Element, number>();
     const look = () => {
-      for (const element of document.querySelectorAll<HTMLElement>("[data-token]"))
-        for (const animation of element.getAnimations()) {
-          const kind = element.dataset["kind"]!;
-          const time = Math.min(1_000, Number(animation.currentTime));
-          const before = times.get(animation) ?? time;
-          if (time > before && !seen.moved.includes(kind)) seen.moved.push(kind);
-          if (time < before - 1) seen.jumpedBack.push(`${kind} ${before} ${time}`);
-          times.set(animation, time);
-        }
+      for (const element of document.querySelectorAll<HTMLElement>("[data-token]")) {
+        const progress = element.getAnimations()[0]?.effect?.getComputedTiming().progress;
+        if (typeof progress !== "number") continue;
+        const kind = element.dataset["kind"]!;
+        const before = progressOf.get(element) ?? progress;
+        if (progress > before && !seen.moved.includes(kind)) seen.moved.push(kind);
+        if (progress < before - 0.001) seen.jumpedBack.push(`${kind} ${before} ${progress}`);
+        progressOf.set(element, progress);
+      }
       requestAnimationFrame(look);
     };
     look();

@@ -105,6 +105,12 @@ for (const { story, isPlugin = false, tag = [] } of [
     await expect(mainOf(slides.last())).toHaveCSS("print-color-adjust", "exact");
   });
 
+test("?print-pdf numbers the pages of a story as the deck numbers those of fragments", async ({ page, hosts }) => {
+  await page.goto(`${deckOf(hosts, OWN, false, "slideNumber: 'c'")}?print-pdf`);
+  const later = Array.from({ length: OWN.stops - 1 }, (_, i) => `2.${i + 1}`);
+  await expect(page.locator(".slide-number-pdf")).toHaveText(["1", "2", ...later, "3"]);
+});
+
 test("?print-pdf has only the last scene if fragments get no pages", async ({ page, hosts }) => {
   await page.goto(`${deckOf(hosts, OWN, false, "pdfSeparateFragments: false")}?print-pdf`);
   await expect(mainOf(page.locator(".pdf-page [data-lockstep]"))).toHaveAttribute("data-stands", String(OWN.stops));

@@ -27,6 +27,8 @@ const DRIFT_MS_MAX = 300;
 const LEAD_MAX = 300 * MS;
 /** A change of rate costs a frame on the main thread, so smaller ones are left out. */
 const RATE_CHANGE_MIN = 0.03;
+/** An animation that slows down by more than this factor would overshoot in one more frame at its old rate. */
+const BRAKING_MIN = 2;
 
 export interface Steering {
   /** Set if the animation must jump to this part of its length. */
@@ -64,13 +66,19 @@ export function useClocked<Target extends Element>(
   useLayoutEffect(() => {
     if (motion === null || target.current === null || to <= from) return undefined;
     const animation = target.current.animate(null, { duration: DURATION_MS, fill: "both", id: "clocked" });
+    let askedRate = animation.playbackRate;
     const follow = (shown: number | null): void => {
       const { jumpTo, rate } = steer(shown, { from, to }, motion.clock());
       // Chromium may rewind a finished animation whose rate is set.
       if (jumpTo === undefined && shown !== null && shown >= 1) return;
       const playbackRate = rate * DURATION_MS;
-      if (Math.abs(playbackRate - animation.playbackRate) > RATE_CHANGE_MIN * playbackRate)
-        animation.playbackRate = playbackRate;
+      if (Math.abs(playbackRate - askedRate) > RATE_CHANGE_MIN * playbackRate) {
+        // An assignment can make a composited animation jump, but `updatePlaybackRate` takes effect a frame late.
+        const isUrgent = jumpTo !== undefined || playbackRate * BRAKING_MIN < askedRate;
+        if (isUrgent) animation.playbackRate = playbackRate;
+        else animation.updatePlaybackRate(playbackRate);
+        askedRate = playbackRate;
+      }
       if (jumpTo !== undefined && jumpTo !== shown) animation.currentTime = jumpTo * DURATION_MS;
     };
     follow(null);
