@@ -35,7 +35,7 @@ test("an early click is acknowledged, takes effect once, and is answered and ann
   await expect(headline(page)).toContainText(/is elected for term 2\. A still holds the lock/);
   await expect(headline(page)).toHaveAttribute("aria-live", "polite");
   await expect(page.getByText(/already/)).toHaveCount(0);
-  expect(engines).toEqual([expect.stringContaining("program-etcd")]);
+  expect(engines).toEqual([expect.stringMatching(/program-etcd-(?!console)/)]);
   await page.reload();
   await page.locator("[data-fault]", { hasText: "Restart n1" }).click();
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
@@ -49,7 +49,9 @@ test("the picture comes with the HTML, where the live one will be, and keeps a c
   await expect(page.getByText("A holds the lock.")).toBeVisible();
   const disc = page.locator("[data-crashes=n1] > rect").first();
   const still = (await disc.boundingBox())!;
+  await expect(disc).toHaveCSS("outline-style", "none");
   await disc.click();
+  await expect(disc).toHaveCSS("outline-style", "dashed");
   arrive();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   const live = (await member(page, "n1").boundingBox())!;

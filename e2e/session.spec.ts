@@ -48,6 +48,34 @@ test("a run survives reload, other sandboxes, Back and Forward, until Reset", as
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
 });
 
+for (const [name, url] of [
+  ["the Raft sandbox", "/?sandbox=raft"],
+  ["the home page", "/"],
+  ["a story", "/story/crash-the-leader/?scene=2"],
+] as const)
+  test(`${name} keeps a command through a reload in the very frame that shows it`, async ({ page }) => {
+    // The engine's answers arrive late, as on a busy machine.
+    await page.addInitScript(() => {
+      globalThis.Worker = class extends Worker {
+        override postMessage(message: unknown) {
+          setTimeout(() => super.postMessage(message), 150);
+        }
+      };
+    });
+    await page.goto(url);
+    const crashed = await leader(page).getAttribute("data-member");
+    await page.evaluate(() => {
+      const observer = new MutationObserver(() => {
+        if (document.querySelector("[data-look=down]") === null) return;
+        observer.disconnect();
+        location.reload();
+      });
+      observer.observe(document.body, { subtree: true, attributes: true, childList: true });
+    });
+    await Promise.all([page.waitForEvent("load"), leader(page).click()]);
+    await expect(member(page, crashed!)).toHaveAccessibleName(/crashed/);
+  });
+
 test("a damaged saved run gives a notice and a fresh start", async ({ page }) => {
   await page.addInitScript(() =>
     sessionStorage.setItem("lockstep-run-raft", '{"key":"k","file":"{\\"lockstep\\":1,"}'),

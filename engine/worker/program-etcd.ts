@@ -1,4 +1,7 @@
-/** The worker bundle of the home page and of the sandboxes on etcd. The build leaves only etcd and its locks in the registry; see `workers.mjs`. */
+/**
+ * The worker bundle of the home page and of the sandboxes on etcd. The build leaves only etcd and its locks in the
+ * registry, and bundles this file twice: with the console, and without it. See `workers.mjs`.
+ */
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { runProgram } from "./run-program.ts";
 

@@ -1,8 +1,31 @@
 import { bundle } from "./bundle.mjs";
-import { onlySystem } from "./systems.mjs";
+import { onlySystem, sourceId } from "./systems.mjs";
 import { virtualModule } from "./virtual-module.mjs";
 
 const PREFIX = "\0virtual:worker-";
+const CONSOLE = sourceId("engine/systems/etcd/core/ctl/console.ts");
+
+/**
+ * etcdctl and the shell are a third of etcd's worker, and only the console imports them.
+ *
+ * @type {import("vite").Plugin}
+ */
+const withoutConsole = {
+  name: "without-console",
+  enforce: "pre",
+  load: (id) =>
+    id === CONSOLE ? 'export function Console() { throw new Error("This worker has no console."); }' : undefined,
+};
+
+/**
+ * @param {string} name
+ * @returns {Promise<{ entry: string, plugins: import("vite").Plugin[] }>}
+ */
+async function recipeOf(name) {
+  if (name === "program-etcd") return { entry: name, plugins: [await onlySystem("etcd"), withoutConsole] };
+  if (name === "program-etcd-console") return { entry: "program-etcd", plugins: [await onlySystem("etcd")] };
+  return { entry: name, plugins: [] };
+}
 
 /**
  * `virtual:worker-NAME` is `engine/worker/NAME.ts` as the text of a classic script. Workers start from a blob of it,
@@ -12,9 +35,8 @@ const PREFIX = "\0virtual:worker-";
  */
 export function workers() {
   return virtualModule("worker", async function (id) {
-    const name = id.slice(PREFIX.length);
-    const plugins = name === "program-etcd" ? [await onlySystem("etcd")] : [];
-    const { code, moduleIds } = await bundle(`engine/worker/${name}.ts`, "browser", { plugins });
+    const { entry, plugins } = await recipeOf(id.slice(PREFIX.length));
+    const { code, moduleIds } = await bundle(`engine/worker/${entry}.ts`, "browser", { plugins });
     for (const file of moduleIds) if (!file.startsWith("\0")) this.addWatchFile(file);
     return `export default ${JSON.stringify(code)};`;
   });

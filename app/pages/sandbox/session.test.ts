@@ -1,6 +1,6 @@
 import { deflateRawSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { DEFAULT_CONFIG, type RunSpec } from "../../../engine/index.ts";
+import { DEFAULT_CONFIG, type RunRecording, type RunSpec } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import {
   forgetRunState,
@@ -31,6 +31,7 @@ let player: LivePlayback;
 
 const state = (): RunState => readRunState(RUN);
 const change = (part: Partial<RunState>): void => patchRunState(RUN, part);
+const recordingOf = (spec: RunSpec, commands: unknown[] = []) => ({ spec, commands }) as unknown as RunRecording;
 const path = (): string => location.href.slice(SITE.length);
 
 function visit(url: string, entry: HistoryEntry | null = null): void {
@@ -48,7 +49,7 @@ function fakePlayer(): LivePlayback {
     calls.push(call);
     fake.latestRequest += 1;
     const view = etcdMirror({}, { lab: spec.config.lab ? labView() : null });
-    change({ status: "open", spec: { ...spec }, story, view, revision: state().revision + 1 });
+    change({ status: "open", spec: { ...spec }, story, view, recording: recordingOf(spec) });
     return true;
   };
   const fake = {
@@ -56,7 +57,6 @@ function fakePlayer(): LivePlayback {
     latestRequest: 0,
     subscribe: (listener: () => void) => cleanups.push(runsStore.subscribe(listener)),
     info: () => ({ view: {} }),
-    recording: async () => ({ spec: state().spec, commands: [] }),
     openAt: async ({ story }: Opening) => open(`opening ${story}`, LOCK, story),
     openStory: async (id: string) => open("story", LOCK, id),
     restart: async (spec: RunSpec) => open("new", spec),
@@ -222,17 +222,14 @@ describe("a page", () => {
     ["a lock", {}, "get k", "labs", "file"],
     ["a user's program", { lab: { source: "" } }, "get k", "editor", "file"],
     ["a password", {}, "user add root", "labs", "lost"],
-    ["real clients", { etcd: { outside: {} } }, "get k", undefined, undefined],
   ])("stores a run with %s only if it has no secrets", async (_, config, text, slot, field) => {
     await start("?sandbox=locks");
     const spec = { ...LOCK, config: { ...LOCK.config, ...config } } as RunSpec;
     const commands = [{ n: 1, at: 1, command: { type: "console", input: { do: "paste", text } } }];
-    Object.assign(player, { recording: async () => ({ spec, commands }) });
     stored.clear();
-    change({ spec, revision: 9 });
-    await vi.advanceTimersByTimeAsync(0);
+    change({ spec, recording: recordingOf(spec, commands) });
     const records = [...stored].map(([name, record]) => [name, Object.keys(JSON.parse(record))[1]]);
-    expect(records).toEqual(slot === undefined ? [] : [[`lockstep-run-${slot}`, field]]);
+    expect(records).toEqual([[`lockstep-run-${slot}`, field]]);
   });
 
   it.each([
@@ -294,8 +291,7 @@ describe("a case that was only viewed", () => {
     saveRun(kind, { key: "old", file: "earlier run", playing: false }, false);
     const session = await start("?story=lease");
     change({ spec: { seed: 1, config } });
-    change({ revision: 9 });
-    await vi.advanceTimersByTimeAsync(0);
+    change({ recording: recordingOf(state().spec) });
     const entry: HistoryEntry = history.state;
     await session.switchTo(kind);
     visit("?story=lease", entry);

@@ -31,15 +31,16 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
   }
   keepProgress(player);
   let saved = "";
+  // An action in the past replaces the later ones, so their number may stay the same.
+  let savedActions = player.state.replay.userActions;
   player.subscribe(() => {
     const { state } = player;
     // The poster is not a place that the reader has reached.
-    const now =
-      state.posterAge === null
-        ? `${sceneIndex(state)} ${state.replay.userActions.length} ${state.playing} ${state.isTurnSkipped}`
-        : "";
-    if (now === saved || now === "") return;
+    if (state.posterAge !== null) return;
+    const now = `${sceneIndex(state)} ${state.playing} ${state.isTurnSkipped}`;
+    if (now === saved && state.replay.userActions === savedActions) return;
     saved = now;
+    savedActions = state.replay.userActions;
     savePlace(player);
   });
 }

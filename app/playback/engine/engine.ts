@@ -3,16 +3,27 @@ import type { Coordinator, RunSpec } from "../../../engine/index.ts";
 
 export { yieldToEventLoop } from "../../../engine/worker/time-slices.ts";
 
-/** The worker bundle: one with Raft alone, one with etcd and its locks, or the one with every system. */
-export type EngineBundleName = "register" | "etcd" | "systems";
+/** Each of these bundles contains the one before it. */
+const ETCD_BUNDLES = ["etcd", "etcd-console", "systems"] as const;
 
-/** The smallest bundle that runs this. @param running a page that has every system needs no other download */
-export function programFor({ config }: RunSpec, running?: EngineBundleName): EngineBundleName {
-  const { lab, system = "register", etcd } = config;
-  if (lab === undefined && system === "register") return "register";
-  const isEtcdAlone =
-    lab === undefined ? etcd?.outside === undefined : lab.system.startsWith("etcd-") && lab.source === undefined;
-  return isEtcdAlone && running !== "systems" ? "etcd" : "systems";
+/** The worker bundle: Raft alone, etcd and its locks, the same with etcdctl and the shell, or every system. */
+export type EngineBundleName = "register" | (typeof ETCD_BUNDLES)[number];
+
+/** These bundles only run their system. They cannot draw a diagram or record a replay. */
+export const hasOnlyEtcd = (name: EngineBundleName | undefined): boolean => name === "etcd" || name === "etcd-console";
+
+function smallestBundleFor({ config: { lab, system = "register", etcd } }: RunSpec): EngineBundleName {
+  if (lab !== undefined) return lab.system.startsWith("etcd-") && lab.source === undefined ? "etcd" : "systems";
+  if (system === "register") return "register";
+  if (etcd?.outside !== undefined) return "systems";
+  return etcd?.console === true ? "etcd-console" : "etcd";
+}
+
+/** The smallest bundle that runs this. @param running a page that has a larger bundle needs no other download */
+export function programFor(spec: RunSpec, running?: EngineBundleName): EngineBundleName {
+  const needed = smallestBundleFor(spec);
+  if (needed === "register" || running === undefined || running === "register") return needed;
+  return ETCD_BUNDLES.indexOf(running) > ETCD_BUNDLES.indexOf(needed) ? running : needed;
 }
 
 export interface Engine {

@@ -973,12 +973,40 @@ describe("a run that opens at a recorded moment", () => {
     expect(player.ownEngine()?.name).toBe("register");
   });
 
+  it("loads the console for the first run that has one, and keeps that engine", async () => {
+    const { player, bundles, opened } = await opening();
+    await opened;
+    await player.restart({ ...SPEC, config: { ...SPEC.config, system: "etcd", etcd: { console: true } } });
+    await player.restart(LAB_SPEC);
+    expect([bundles, player.ownEngine()]).toEqual([["etcd", "etcd-console"], null]);
+  });
+
   it("reports an engine that fails to open it", async () => {
     const { opened, read } = await opening({
       coordinator: Object.assign(new Scripted(), { failing: new Error("no") }),
     });
     await opened;
     expect(read()).toMatchObject({ status: "failed", problems: [{ detail: "Error: no" }] });
+  });
+});
+
+describe("the recording", () => {
+  it("arrives in the state before a command's call returns", async () => {
+    const { player, coordinator, read } = temporary();
+    await player.restart(SPEC);
+    const recording = { spec: SPEC, commands: [{ n: 1, at: 1, command: HEAL }] };
+    Object.assign(coordinator, { recording: () => settle().then(() => recording) });
+    await player.dispatch(HEAL);
+    expect(read().recording).toBe(recording);
+  });
+
+  it("is not kept for a run with real clients, whose requests may contain passwords", async () => {
+    const { player, read } = temporary();
+    await player.restart(SPEC);
+    expect(read().recording).toBeDefined();
+    await player.restart({ ...SPEC, config: { ...SPEC.config, system: "etcd", etcd: { outside: { ports: [] } } } });
+    await player.dispatch(HEAL);
+    expect(read().recording).toBeUndefined();
   });
 });
 

@@ -35,8 +35,12 @@ function showStill(root: HTMLElement, template: HTMLTemplateElement): void {
   for (const [name, size] of Object.entries({ margin, head, title, bar, padding, height: layout.height }))
     still.style.setProperty(`--${name}`, `${size / 16}rem`);
   still.style.setProperty("--term-hue", String(termHue(1)));
-  for (const member of nearest.querySelectorAll<SVGElement>("[data-crashes]"))
-    member.addEventListener("click", () => (root.dataset["clicked"] = member.dataset["crashes"]));
+  const members = nearest.querySelectorAll<SVGElement>("[data-crashes]");
+  for (const member of members)
+    member.addEventListener("click", () => {
+      root.dataset["clicked"] = member.dataset["crashes"];
+      for (const other of members) other.setAttribute("aria-busy", String(other === member));
+    });
   root.replaceChildren(still);
 }
 
