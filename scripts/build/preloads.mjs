@@ -4,6 +4,26 @@ import { withScriptBefore } from "../vite/policy.mjs";
 
 /** A story's page shares this chunk with index.html, so the manifest has only its file's name. */
 const STORY_CHUNK = "_main-";
+const HOME_ENGINE = "virtual:worker-program-etcd";
+
+/**
+ * The network would be idle while the home page's scripts run, but an earlier request for the engine would delay them.
+ * So the engine is requested when only one script is left. The build copies this function's source into the page.
+ *
+ * @param {string} href
+ */
+function preloadEngine(href) {
+  const scripts = document.querySelectorAll("link[rel=modulepreload]");
+  let left = scripts.length;
+  const onLoad = () => {
+    left -= 1;
+    if (left !== 1) return;
+    document.head.append(
+      Object.assign(document.createElement("link"), { rel: "modulepreload", crossOrigin: "", href }),
+    );
+  };
+  for (const script of scripts) script.addEventListener("load", onLoad);
+}
 
 /**
  * Adds a script that asks for the route's files at once. It follows the page's own scripts, which are the largest.
@@ -28,7 +48,10 @@ export async function withPreloads(index, manifest) {
   const files = JSON.stringify({ story: filesOf(STORY_CHUNK), ...Object.fromEntries(sandboxes) });
   const route = `(query=>query.has("story")?"story":(${String(sandboxRoute)})(query))(new URLSearchParams(location.search))`;
   const link = '{...(file.endsWith(".css")?{rel:"preload",as:"style"}:{rel:"modulepreload"}),crossOrigin:"",href:file}';
+  const engine = Object.entries(manifest).find(([key]) => key.endsWith(HOME_ENGINE))?.[1].file;
+  if (engine === undefined) throw new Error(`The build has no chunk for ${HOME_ENGINE}.`);
   const script =
+    `if(location.search+location.hash==="")(${String(preloadEngine)})("${engine}");` +
     `for(const file of ${files}[${route}]?.split(" ")??[])` +
     `document.head.append(Object.assign(document.createElement("link"),${link}))`;
   return withScriptBefore(index, script, '<link rel="stylesheet"');
