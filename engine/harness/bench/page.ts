@@ -1,5 +1,5 @@
 /** Benchmarks of the built page in Chromium: frame times, main-thread load and memory. */
-import type { Page } from "@playwright/test";
+import type { Browser, Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
 import { type Measurement, median, quantile, spread } from "./benchmark.ts";
 import { privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
@@ -279,19 +279,14 @@ async function mainThread(
 const SCALED_S = 120;
 const SPEED = 10;
 
-/**
- * Measures the private memory of the page's renderer process: heaps, code and canvases, including those of the workers,
- * which are its threads. The page runs under load at ten times real time, or as fast as the machine allows.
- *
- * Most of that memory is uncollected garbage, so growth is measured between two forced collections and extrapolated to
- * an hour.
- */
-async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise<Measurement> {
-  const { build, browser, newPage } = fixture;
-  const run = await recordingOf(build, "busy");
-  log(run.note);
-  const { page } = await newPage();
-  await play(page, fixture, `speed=${SPEED}`, run);
+interface RendererMemory {
+  readonly held: () => number;
+  /** Forces a garbage collection in the page and in its workers first. */
+  readonly live: () => Promise<number>;
+}
+
+/** The private memory of the page's process, in MB: heaps, code and canvases. The workers are its threads. */
+async function rendererMemory(browser: Browser): Promise<RendererMemory> {
   const cdp = await browser.newBrowserCDPSession();
   const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
   const pids = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
@@ -302,6 +297,22 @@ async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise
     await cdp.send("Tracing.end");
     return held();
   };
+  return { held, live };
+}
+
+/**
+ * The page runs under load at ten times real time, or as fast as the machine allows.
+ *
+ * Most of that memory is uncollected garbage, so growth is measured between two forced collections and extrapolated to
+ * an hour.
+ */
+async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise<Measurement> {
+  const { build, browser, newPage } = fixture;
+  const run = await recordingOf(build, "busy");
+  log(run.note);
+  const { page } = await newPage();
+  await play(page, fixture, `speed=${SPEED}`, run);
+  const { held, live } = await rendererMemory(browser);
   const peaks: number[] = [];
   const watch = async (forS: number): Promise<void> => {
     for (const until = performance.now() + forS * 1_000; performance.now() < until; ) {
@@ -340,15 +351,19 @@ async function hourOfQueue({
   await page.getByRole("combobox", { name: "Speed" }).selectOption("auto");
   await page.waitForTimeout(2_000);
   const intervals = await frameIntervals(page, FRAMES_MS);
-  const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-  const held = Math.max(...processInfo.filter(({ type }) => type === "renderer").map(({ id }) => privateMb(id)));
+  const { held, live } = await rendererMemory(browser);
+  const uncollected = held();
+  const collected = await live();
   await page.getByRole("button", { name: "Share" }).click();
   const link = await page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
   await page.goto(link);
   await page.waitForFunction(isPastHour, null, { timeout: 600_000 });
   return {
     frames: { value: quantile(intervals, 0.95), note: `${intervals.length} frames, after a simulated hour` },
-    memory: { value: held, note: `with no forced collection; its link has ${link.length} characters, and opens` },
+    memory: {
+      value: collected,
+      note: `after a collection, from ${uncollected.toFixed(0)} MB; its link has ${link.length} characters, and opens`,
+    },
   };
 }
 

@@ -1,12 +1,16 @@
 import { BASELINE, type Paint, type Renderer, type CanvasTextStyle } from "./renderer.ts";
 
 const shapes = new Map<string, Path2D>();
+const WIDTHS_KEPT = 5_000;
+/** Every frame measures nearly the same labels, and measuring needs a change of font. */
+const widths = new Map<string, number>();
 
 export function canvasRenderer(context: CanvasRenderingContext2D, family: string): Renderer {
   // Setting a canvas font is slow, even to the same value.
   let font = "";
-  const setType = ({ bold, size }: CanvasTextStyle): void => {
-    const wanted = `${bold ? 600 : 400} ${size}px ${family}`;
+  const fontOf = ({ bold, size }: CanvasTextStyle): string => `${bold ? 600 : 400} ${size}px ${family}`;
+  const setType = (type: CanvasTextStyle): void => {
+    const wanted = fontOf(type);
     if (wanted !== font) context.font = font = wanted;
   };
   const paintWith = ({ fill, stroke, width = 1, dash = [], alpha = 1 }: Paint, path?: Path2D): void => {
@@ -55,8 +59,15 @@ export function canvasRenderer(context: CanvasRenderingContext2D, family: string
       context.fillText(text, x, y + BASELINE * type.size);
     },
     measure(text, type) {
+      const key = `${fontOf(type)} ${text}`;
+      const known = widths.get(key);
+      if (known !== undefined) return known;
       setType(type);
-      return context.measureText(text).width;
+      const { width } = context.measureText(text);
+      if (widths.size >= WIDTHS_KEPT) widths.clear();
+      // While a font loads, the width is that of its fallback.
+      if (document.fonts.status === "loaded") widths.set(key, width);
+      return width;
     },
     clipped({ x, y, width, height }, draw) {
       const before = font;

@@ -68,9 +68,10 @@ export function drawEntries(ctx: DrawContext): void {
   const { gfx, colors, reader, shown, plot, band, pitch, taken } = ctx;
   const { size, from, to, label } = reader.chart.entries;
   const rows: number[] = [];
-  for (let row = 0; row < size && rows.length * ENTRY_ROOM <= plot.width; row += 1)
+  if (pitch < 44) return;
+  for (let row = 0; row < size && cell(from, row) <= shown.to && rows.length * ENTRY_ROOM <= plot.width; row += 1)
     if (label[row] !== 0 && (covers(shown, cell(from, row)) || covers(shown, cell(to, row)))) rows.push(row);
-  if (rows.length * ENTRY_ROOM > plot.width || pitch < 44) return;
+  if (rows.length * ENTRY_ROOM > plot.width) return;
   const type = { fill: colors["on-term"], size: 12, bold: true, centred: true };
   for (const copy of rows.map((row) => reader.copy(row))) {
     const text = truncateText(ctx, copy.label, 60, type);

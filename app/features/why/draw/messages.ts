@@ -18,9 +18,10 @@ export function drawMessages(ctx: DrawContext): void {
   const { size, sentAt, endsAt } = reader.chart.messages;
   const [wide, grain] = [[] as number[], new DensityColumns(ctx)];
   for (let row = 0; row < size && cell(sentAt, row) <= shown.to; row += 1) {
-    if (cell(endsAt, row) < shown.from) continue;
+    const end = cell(endsAt, row);
+    if (end < shown.from) continue;
     const left = x(cell(sentAt, row));
-    if (x(cell(endsAt, row)) - left < SLANT.width) grain.add(row, left);
+    if (x(end) - left < SLANT.width) grain.add(row, left);
     else wide.push(row);
   }
   if (wide.length * SLANT.room > plot.width) for (const row of wide.splice(0)) grain.add(row, x(cell(sentAt, row)));
@@ -129,6 +130,8 @@ class DensityColumns {
       const key = (column >> 2) * 256 + cell(to, row);
       if (!this.#lost.has(key)) this.#lost.set(key, boxAt([left, end], 3));
     }
+    // A read outside an array would make V8 compile every call of `cell` as a slow lookup.
+    if (column < 0 || column >= this.#tops.length) return;
     this.#tops[column] = Math.min(cell(this.#tops, column), start, end);
     this.#bottoms[column] = Math.max(cell(this.#bottoms, column), start, end);
   }

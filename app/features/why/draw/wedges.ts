@@ -43,9 +43,10 @@ export function drawTimers(ctx: DrawContext): void {
   const { reader, shown, x } = ctx;
   const { size, lane, from, to, firesAt } = reader.chart.timers;
   for (let row = 0; row < size && cell(from, row) <= shown.to; row += 1) {
-    if (cell(to, row) < shown.from || x(cell(to, row)) - x(cell(from, row)) < TIMER_MIN) continue;
+    if (cell(to, row) < shown.from) continue;
     // Skip a timer that a heartbeat reset early.
     if (2 * (cell(to, row) - cell(from, row)) < cell(firesAt, row) - cell(from, row)) continue;
+    if (x(cell(to, row)) - x(cell(from, row)) < TIMER_MIN) continue;
     const ranOut = to[row] === firesAt[row] && cell(to, row) <= reader.chart.endsAt;
     drawWedge(ctx, cell(lane, row), { from: cell(from, row), to: cell(to, row) }, cell(firesAt, row), ranOut);
     const [left, right] = [clampedX(ctx, cell(from, row)) + 10, clampedX(ctx, cell(to, row))];

@@ -34,6 +34,8 @@ export function StoreGrid({ model, search, pager, keysNote, watchesNote, scrolle
   return (
     <div
       className={css["store"]}
+      // With `:has()` in its place, every new row would restyle all the others.
+      data-numbers={model.hasNumbers ? "" : undefined}
       data-narrow={isNarrow ? "" : undefined}
       style={{ "--name": widths.name, "--next": widths.next, "--side": widths.side }}
     >
