@@ -39,6 +39,7 @@ export function linksWithFacts(release: Release): { name: string; link: string; 
 /** The facts that a release showed at once, and that are now a click or two away. */
 const CLICKS: readonly (readonly [fact: RegExp, target: string])[] = [
   [/^Entry 5 proposed/, "[data-entry='5']"],
+  [/^committed\\D\{1,10\}15/, "role=button[name='Actions for n3']"],
   [/^0\\\.497 n2/, "role=button[name='More controls']"],
   [/^0\\\.497 n2/, "role=button[name='Timeline and captions']"],
 ];
@@ -70,13 +71,24 @@ function pageWords(): string {
   return `${document.body.innerText} ${picture ? spoken(picture).replaceAll(/[:,]/g, "") : ""}`.replaceAll(/\s+/g, " ");
 }
 
+/** ZooKeeper has no terms, so its picture keeps those of the Raft that stands in for it in each server's panel. */
+async function expectTermInPanel(page: Page, [, server, role, term]: RegExpExecArray): Promise<void> {
+  await page.getByRole("button", { name: `Actions for ${server}` }).click();
+  const panel = `${server}: ${role === "leads" ? "leader" : role} .{0,60}term of the simulation’s Raft ${term}\\b`;
+  await expect.poll(() => page.evaluate(pageWords)).toMatch(new RegExp(panel));
+  await page.keyboard.press("Escape");
+}
+
 /** Opens a stored link, and expects each regular expression of `expected.json` to match the page's words. */
 export async function expectFacts(page: Page, link: string, facts: readonly string[]): Promise<void> {
   await page.goto(`/${link.trim()}`);
   const shown = () => page.evaluate(pageWords);
   for (const fact of facts) {
     for (const [pattern, target] of CLICKS) if (pattern.test(fact)) await page.locator(target).first().click();
-    await expect.poll(shown, LOADING).toMatch(new RegExp(asWordedNow(fact)));
+    const member = /^(n\d) \((\w+) term (\d+)/.exec(fact);
+    if (member !== null && (await page.getByText("Raft stands in for ZooKeeper’s ZAB").count()) > 0)
+      await expectTermInPanel(page, member);
+    else await expect.poll(shown, LOADING).toMatch(new RegExp(asWordedNow(fact)));
   }
   expect(await shown()).not.toMatch(/differs from the one|may end differently/);
 }
