@@ -10,7 +10,8 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { type CodeLine, CodePane, type Marker } from "../../code/code-pane.tsx";
 import { breakpointKey, linesOf } from "./position.ts";
-import { toggleBreakpoint, useSession } from "./session.ts";
+import { toggleBreakpoint } from "./session.ts";
+import { useSession } from "./session-state.ts";
 import { usePositionOf } from "./use-clients.ts";
 
 interface Props {

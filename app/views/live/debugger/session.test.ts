@@ -8,7 +8,8 @@ import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
 import { localStepsOf } from "../../stage/stack/next-request.ts";
 import { positionOf } from "./position.ts";
 import { useSelectedClient } from "./selection.ts";
-import { stepRequest, undoRequest, useSession } from "./session.ts";
+import { stepRequest, undoRequest } from "./session.ts";
+import { useSession } from "./session-state.ts";
 import { type StepNote, useStepNote } from "./step-note.ts";
 
 const RUN = "session";

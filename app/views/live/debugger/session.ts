@@ -1,6 +1,5 @@
-/** The debugger's state and actions. The engine moves between steps; the lines in between are tracked here. */
-import { create } from "zustand";
-import type { DebugResult, LabClientView, ProcessId } from "../../../../engine/index.ts";
+/** The debugger's actions. The engine moves between steps; the lines in between are tracked here. */
+import type { LabClientView, ProcessId } from "../../../../engine/index.ts";
 import {
   declarationOf,
   lineKey,
@@ -16,34 +15,15 @@ import { registerLineSteps } from "../../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../../playback/store/run-state.ts";
 import { listingOf, listingId, programIn } from "../panels/code/listings.ts";
 import { localStepsIn } from "./local-steps.ts";
-import { breakpointKey, type DebuggerView, linesOf, type Position, positionOf } from "./position.ts";
+import { breakpointKey, linesOf, type Position, positionOf } from "./position.ts";
 import { type Report, reportOfLine } from "./report.ts";
 import { useSelectedClient } from "./selection.ts";
+import { type Undo, useSession } from "./session-state.ts";
 import { showSlowly } from "./slow-step.ts";
 import { type StepNote, useStepNote } from "./step-note.ts";
 
-interface Undo extends Pick<Session, "cursors" | "report"> {
-  readonly client: ProcessId;
-  /** Absent if the step did not move the simulation. */
-  readonly position?: DebugResult["from"];
-}
-
-interface Session extends DebuggerView {
-  /** What the last action did. It is cleared when anything else moves the run, and so is `history`. */
-  readonly report: Report | null;
-  readonly history: readonly Undo[];
-}
-
 const HISTORY_MAX = 500;
 const IMMOBILE = new Set<Position["status"]>(["crashed", "paused", "failed", "finished"]);
-
-export const useSession = create<Session>(() => ({
-  language: "pseudo",
-  breakpoints: new Set(),
-  cursors: {},
-  report: null,
-  history: [],
-}));
 
 /** Actions run one at a time, so that quick clicks each start from the result of the previous one. */
 let queue: Promise<unknown> = Promise.resolve();

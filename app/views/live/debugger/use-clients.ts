@@ -4,7 +4,7 @@ import { useRunState } from "../../../playback/live/use.ts";
 import { useThrottledPart } from "../../../playback/live/use-throttled.ts";
 import { type Position, positionOf, questionOf } from "./position.ts";
 import { type Question } from "../../stage/lock/card-model.ts";
-import { useSession } from "./session.ts";
+import { useSession } from "./session-state.ts";
 
 export function useClients(): readonly LabClientView[] | undefined {
   return useThrottledPart((view) => view.lab?.clients);

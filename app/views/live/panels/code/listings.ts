@@ -1,4 +1,4 @@
-/** The lock programs' code listings. Only the debugger imports this, so they load with it. */
+/** The lock programs' code listings. They load with the debugger, or with a card that names its client's line. */
 import {
   languagesOf,
   type ListingFiles,
