@@ -106,13 +106,15 @@ const SCREENSHOTS = {
   /** The scenes after the crash on etcd, ZooKeeper and Redis, side by side. */
   async "same-fault"(page) {
     const clip = { x: 0, y: 86, width: 400, height: 590 };
+    const withoutBar = "section:has(> [data-bands]) { opacity: 0 }";
     const figures = [];
     await page.setViewportSize({ width: clip.width, height: 800 });
     for (const [system, scene] of Object.entries({ etcd: 2, ZooKeeper: 4, Redis: 6 })) {
       await page.goto(`/story/same-fault/?scene=${scene}&autoplay=0`);
       await page.locator("[data-look=down]").first().waitFor();
       await page.evaluate(() => document.fonts.ready);
-      const png = await page.screenshot({ animations: "disabled", clip });
+      // The bar starts higher in some scenes, and the clip would cut through its buttons.
+      const png = await page.screenshot({ animations: "disabled", clip, style: withoutBar });
       figures.push(`<div>${system}<br><img src="data:image/png;base64,${png.toString("base64")}"></div>`);
     }
     const style = "margin:0;display:flex;gap:4px;background:#1f242e;color:white;font:bold 22px/40px sans-serif";
