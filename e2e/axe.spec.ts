@@ -2,6 +2,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { openMenu } from "./header.ts";
+import { animationsEnded } from "./layout/check.ts";
 
 const LOOKS = ["light", "dark"].flatMap((theme) => ["en", "zh-CN"].map((lang) => ({ theme, lang })));
 const WIDTHS = [1_280, 360];
@@ -13,8 +14,11 @@ for (const page_ of ["", "embed.html"]) {
       await page.goto(`/${page_}?seed=${SEED}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
       await expect(page.getByRole("button", { name: /^n\d[:：]/ })).toHaveCount(5);
       await expect(page.locator("html")).toHaveAttribute("lang", lang);
+      // An entry that is fading in has too little contrast, and the first one is the last of this run.
+      await expect(page.locator("[data-entry][data-committed]")).toHaveCount(5);
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 800 });
+        await animationsEnded(page);
         const { violations } = await new AxeBuilder({ page }).analyze();
         expect(
           violations.map(({ id, nodes }) => `${width}: ${id}: ${nodes.map(({ html }) => html).join("; ")}`),

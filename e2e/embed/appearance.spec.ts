@@ -36,17 +36,25 @@ const EMBEDS = {
   "a case": 'story="pause-fenced-write" at="1"',
 };
 
-/** Waits until the frame has the height that it asks for, which leaves room for an unscaled stage. */
+/** The greatest height of a story in an article's column. */
+const COLUMN_HEIGHT_MAX = 680;
+
+/** Waits until the frame has the height that it asks for: room for an unscaled stage, or the limit of a column. */
 async function settled(page: Page): Promise<void> {
   const room = page.frameLocator("iframe").locator("[role=presentation]");
-  const missing = (element: Element) => (element.querySelector("[inert]")?.clientHeight ?? 999) - element.clientHeight;
-  await expect.poll(() => room.evaluate(missing)).toBeLessThanOrEqual(1);
+  const missing = (element: Element, limit: number) =>
+    innerWidth >= 576 && innerWidth <= 840 && innerHeight === limit
+      ? 0
+      : (element.querySelector("[inert]")?.clientHeight ?? 999) - element.clientHeight;
+  await expect.poll(() => room.evaluate(missing, COLUMN_HEIGHT_MAX)).toBeLessThanOrEqual(1);
 }
 
 for (const [i, [name, attributes]] of Object.entries(EMBEDS).entries())
   for (const width of [320, 360, 560, 700, 1_000]) {
     const tag = (i === 0 && width === 700) || (i === 1 && width === 360) ? [] : ["@long"];
     test(`${name} has one height at ${width} px, from its poster to its end`, { tag }, async ({ page, hosts }) => {
+      // The longest texts need more than the usual window at 320 px, and only the frame may hide its bar.
+      await page.setViewportSize({ width: 1_280, height: 1_200 });
       const element = `<lockstep-story style="width:${width}px" ${attributes}></lockstep-story>`;
       await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script>${element}`));
       await (i === 0 ? expect(page.locator("button img")).toBeVisible() : settled(page));

@@ -8,6 +8,7 @@ import { chooseInMenu } from "../header.ts";
 import { SITE } from "../site.ts";
 import { expect, serveFolder, test } from "./host.ts";
 import { writePage } from "./post.ts";
+import { clickInScaledFrame } from "./scaled-frame.ts";
 import { OUTAGE, releasedLink, storyLink } from "./stories.ts";
 
 interface Subject {
@@ -27,7 +28,10 @@ const PROGRAM = readText("e2e/links/release-2c5ae4ac/own-redis.link.txt")
   .replace(/^[^#]*/, "");
 
 async function crashServer(frame: FrameLocator): Promise<void> {
-  await frame.getByRole("button", { name: /^n1\b/ }).first().click();
+  const server = frame.getByRole("button", { name: /^n1\b/ }).first();
+  await expect(server).toBeVisible();
+  const isOnSlide = await frame.owner().evaluate((iframe) => iframe.closest(".reveal") !== null);
+  await (isOnSlide ? clickInScaledFrame(frame.owner(), server) : server.click());
   await expect(frame.getByRole("button", { name: /^n1\b.*crashed/ }).first()).toBeVisible();
 }
 

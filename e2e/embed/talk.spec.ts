@@ -3,6 +3,7 @@ import { stopsOf } from "../../app/playback/replay/stops.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { leader } from "../cluster.ts";
 import { DIST, expect, test } from "./host.ts";
+import { clickInScaledFrame } from "./scaled-frame.ts";
 
 /** Waits until the slide stands at this stop, and gives all that it says. */
 async function standing(slide: Locator, stop: number): Promise<string | null> {
@@ -10,16 +11,6 @@ async function standing(slide: Locator, stop: number): Promise<string | null> {
   // A stage that has just come into view is drawn again for its size.
   if (stop === 1) await expect(slide.getByRole("button", { name: /^n1/ })).toBeInViewport();
   return await slide.textContent();
-}
-
-/** reveal.js scales its slides, and Playwright ignores that scale when it aims a click into a cross-origin frame. */
-async function clickInScaledFrame(iframe: Locator, target: Locator) {
-  const box = await iframe.evaluate((frame) => frame.getBoundingClientRect().toJSON() as DOMRect);
-  const [x, y] = await target.evaluate((element) => {
-    const { left, top, width, height } = element.getBoundingClientRect();
-    return [(left + width / 2) / innerWidth, (top + height / 2) / innerHeight] as const;
-  });
-  await iframe.page().mouse.click(box.x + x * box.width, box.y + y * box.height);
 }
 
 test("a deck of ten slides and three stories runs from a local file by clicker alone, forwards and back", async ({

@@ -19,7 +19,7 @@ for (const engine of ["Firefox", "WebKit"] as const)
       await visitor.see(/n5: leader/);
       await visitor.click(/^Write x=1/);
       // With a shorter log, n2 and n3 would be refused for another reason.
-      for (const id of ["n2", "n3"]) await visitor.see(new RegExp(`Log of ${id}: 2 entries.*committed up to 2`));
+      for (const id of ["n2", "n3"]) await visitor.see(new RegExp(`${id}’s log, matchIndex 2`));
       await visitor.select(/^Speed/, "0.01");
       await visitor.click(/^Pause/);
       await visitor.openMenuOf(/^n2: /);

@@ -18,6 +18,9 @@ async function settle(): Promise<void> {
   await Promise.allSettled([document.fonts.ready, ...finite.map(({ finished }) => finished)]);
 }
 
+/** Waits until nothing slides or fades in. */
+export const animationsEnded = (page: Page): Promise<void> => page.evaluate(settle);
+
 /** A defect counts once two measurements in a row agree, so a view that is still updating does not fail. */
 export async function layoutDefects(page: Page | Frame, previous: readonly string[] = []): Promise<string[]> {
   const defects = await page.evaluate<string[]>(SCRIPT);

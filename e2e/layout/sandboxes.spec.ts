@@ -36,7 +36,8 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await openCluster(page);
     await member(page, "n1").click();
     await press(page, "Write x=1");
-    await expect(page.getByRole("button", { name: "Write x=2" })).toBeVisible();
+    // If one candidate lacked the entry, the election would go differently.
+    await expect(page.locator("[data-entry='2'][data-committed]")).toHaveCount(4);
     await pause(page);
     await check("after a write");
     await choose(page, "n2", "Time out now");
@@ -154,3 +155,12 @@ async function checkPanels(page: Page, name: string): Promise<void> {
     await page.keyboard.press("Escape");
   }
 }
+
+test("a challenge shows every vote in a window that is too narrow for their captions", async ({ page }) => {
+  await page.setViewportSize({ width: 1_024, height: 768 });
+  await page.goto("/?challenge=leaderless");
+  const votes = page.getByRole("region", { name: "Votes", exact: true }).getByRole("listitem");
+  await expect(votes).toHaveCount(5);
+  await expect(votes.last()).toBeInViewport({ ratio: 1 });
+  await expectCleanLayout(page, "challenge");
+});
