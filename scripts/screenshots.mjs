@@ -106,7 +106,6 @@ const SCREENSHOTS = {
   /** The scenes after the crash on etcd, ZooKeeper and Redis, side by side. */
   async "same-fault"(page) {
     const clip = { x: 0, y: 86, width: 400, height: 590 };
-    const withoutBar = "section:has(> [data-bands]) { opacity: 0 }";
     const figures = [];
     await page.setViewportSize({ width: clip.width, height: 800 });
     for (const [system, scene] of Object.entries({ etcd: 2, ZooKeeper: 4, Redis: 6 })) {
@@ -114,7 +113,8 @@ const SCREENSHOTS = {
       await page.locator("[data-look=down]").first().waitFor();
       await page.evaluate(() => document.fonts.ready);
       // The bar starts higher in some scenes, and the clip would cut through its buttons.
-      const png = await page.screenshot({ animations: "disabled", clip, style: withoutBar });
+      await page.locator("section:has(> [data-bands])").evaluate((bar) => bar.style.setProperty("opacity", "0"));
+      const png = await page.screenshot({ animations: "disabled", clip });
       figures.push(`<div>${system}<br><img src="data:image/png;base64,${png.toString("base64")}"></div>`);
     }
     const style = "margin:0;display:flex;gap:4px;background:#1f242e;color:white;font:bold 22px/40px sans-serif";
