@@ -16,6 +16,9 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "\nPS ", ""],
     ["", "--a\n", ""],
     ["printf ", "E\n", ""],
+    ["", ">f§\n", ""],
+    ["", "mkdir f§\n", ""],
+    ["mkdir -p ", "a/", "b"],
   ],
   "pasted transcripts": [
     ["for i in ", "\n", ""],
@@ -38,6 +41,8 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "E\n> a=", ""],
     ["", "E\n> a§=", ""],
     ["", "compares:\n1", "", "λ ", "unset "],
+    ["", ">f§ txn\n", ""],
+    ["", ">f§ txn\n", "echo ", "*a ", ""],
   ],
   "fault files": [
     ["cut ", "n1 and the ", "“", "", "“n1 from n2"],

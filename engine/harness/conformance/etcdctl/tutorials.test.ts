@@ -221,11 +221,15 @@ describe("terminals", () => {
   );
 });
 
+const MANY_FILES = Array.from({ length: 400 }, (_, i) => `echo > f${i}`).join("; ");
+
 it.each([
   [`echo ${"$(echo ".repeat(9)}${")".repeat(9)}`, /^nested/],
   [`${Array.from({ length: 10 }, (_, i) => `alias a${i}=a${i + 1}`).join("; ")}\na0`, /^too-deep/],
   [`echo ${"$(true)".repeat(101)}`, /^too-much-work/],
   [`A=a; ${"A=$A$A; ".repeat(14)}echo $A | grep -Eo '(a*)*b|a'`, /^too-much-work/],
+  [`${MANY_FILES}; echo ${"*a ".repeat(800)}`, /^too-much-work/],
+  [`${MANY_FILES}; echo ${"*a ".repeat(40)}`, null],
   [`A=lock; lock ${Array.from({ length: 12 }, (_, i) => `l${i} etcdctl lock `).join("")}z echo`, null],
 ])("no line hangs the page (%#)", async (line, notice) => {
   const reader = await Reader.of(line, "echo alive");

@@ -92,7 +92,7 @@ export class Commands {
     const assigned = values.assignmentsOf(simple.assigned);
     const words = values.wordsOf(simple);
     const [first] = words;
-    if (rules.refusesOtherForms) refuseOtherFiles(simple, values.read, files);
+    if (rules.refusesOtherForms) refuseOtherFiles(simple, values, files);
     this.#router.openFiles(simple);
     const stdin = this.#redirectedInput(simple) ?? piped;
     if (first === undefined) {

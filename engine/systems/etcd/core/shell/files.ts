@@ -7,14 +7,19 @@ import { CURRENT_RULES, type EngineRules } from "./engine-rules.ts";
 
 export const HOME = "/home/user";
 
+/** The names in a folder. A file's entry is empty, and a folder that was created explicitly contains the name "". */
+type Entries = Map<string, Entries>;
+
 export class Files {
   /** The console's working directory is also its home directory. This matches the names for it. */
   readonly #home: RegExp;
-  readonly #files: Map<string, Bytes>;
+  readonly #files = new Map<string, Bytes>();
+  /** Every redirection asks whether its target is a folder, and a search of all paths would make a script quadratic. */
+  readonly #tree: Entries = new Map();
 
   constructor(rules: EngineRules = CURRENT_RULES, files: Iterable<readonly [string, Bytes]> = [["/tmp/", ""]]) {
     this.#home = new RegExp(`^(?:~${rules.expandsLikeBash ? `|${HOME}` : ""})(?=/|$)`);
-    this.#files = new Map(files);
+    for (const [path, content] of files) this.#store(path, content);
   }
 
   /** Go's error message if the file cannot be created; otherwise null. */
@@ -25,19 +30,16 @@ export class Files {
   }
 
   hasFolder(path: string): boolean {
-    return this.#clean(path) === "" || this.#within(path).length > 0;
+    return this.#clean(path) === "" || this.#entriesOf(path).size > 0;
   }
 
   isEmptyFolder(path: string): boolean {
-    return this.#within(path).join() === `${this.#clean(path)}/`;
+    const entries = this.#entriesOf(path);
+    return entries.size === 1 && entries.get("")?.size === 0;
   }
 
   makeFolder(path: string): void {
-    this.#files.set(`${this.#clean(path)}/`, "");
-  }
-
-  #within(folder: string): readonly string[] {
-    return [...this.#files.keys()].filter((name) => name.startsWith(`${this.#clean(folder)}/`));
+    this.#store(`${this.#clean(path)}/`, "");
   }
 
   read(path: string): Bytes | null {
@@ -45,7 +47,7 @@ export class Files {
   }
 
   write(path: string, content: Bytes): void {
-    this.#files.set(this.#clean(path), content);
+    this.#store(this.#clean(path), content);
   }
 
   names(): readonly string[] {
@@ -54,6 +56,22 @@ export class Files {
 
   checkpoint(): readonly (readonly [string, Bytes])[] {
     return [...this.#files];
+  }
+
+  #store(path: string, content: Bytes): void {
+    this.#files.set(path, content);
+    let folder = this.#tree;
+    for (const name of path.split("/")) {
+      const entries: Entries = folder.get(name) ?? new Map();
+      folder.set(name, entries);
+      folder = entries;
+    }
+  }
+
+  #entriesOf(folder: string): Entries {
+    let entries: Entries | undefined = this.#tree;
+    for (const name of this.#clean(folder).split("/")) entries = entries?.get(name);
+    return entries ?? new Map();
   }
 
   #clean(path: string): string {

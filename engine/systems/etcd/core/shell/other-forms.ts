@@ -1,8 +1,9 @@
 /** Forms that the parser can read, but that would get another result here than in bash. Each is refused by name. */
-import { fieldsOf, textOf, type ValueOf } from "./expand.ts";
+import { fieldsOf, textOf } from "./expand.ts";
 import { type Files, HOME } from "./files.ts";
 import { type Job, partsOf, pipeOf, Refused, unsupported } from "./job.ts";
 import { literal, type SimpleCommand, type Word } from "./syntax.ts";
+import type { Values } from "./values.ts";
 
 const OTHER_BUILTINS = /^(?:read|declare|typeset|local|readonly|let|mapfile|readarray|eval|trap|shopt|return)$/;
 
@@ -51,9 +52,10 @@ function refuseOtherOrder(simple: SimpleCommand): void {
 }
 
 /** Checks a command whose values are known. */
-export function refuseOtherFiles(simple: SimpleCommand, valueOf: ValueOf, files: Files): void {
+export function refuseOtherFiles(simple: SimpleCommand, values: Values, files: Files): void {
+  const valueOf = values.read;
   const words = literal(simple.words[0] ?? []) === "export" ? [] : simple.words;
-  for (const word of [...words, ...fileNamesOf(simple)]) refuseWildcards(word, valueOf, files);
+  for (const word of [...words, ...fileNamesOf(simple)]) refuseWildcards(word, values, files);
   const seen = new Set<string>();
   for (const word of fileNamesOf(simple)) {
     const name = textOf(word, valueOf);
@@ -66,13 +68,15 @@ export function refuseOtherFiles(simple: SimpleCommand, valueOf: ValueOf, files:
 }
 
 /** As in bash, a pattern that matches no file stays as it is. This compares only its fixed start and end. */
-function refuseWildcards(word: Word, valueOf: ValueOf, files: Files): void {
-  if (!word.some((part) => !part.quoted && /[*?[]/.test(textOf([part], valueOf)))) return;
-  const paths = files
-    .checkpoint()
-    .flatMap(([path]) => (path.startsWith("/") ? path : [path, `./${path}`, `${HOME}/${path}`]));
-  for (const pattern of fieldsOf(word, valueOf)) {
+function refuseWildcards(word: Word, { read, spend }: Values, files: Files): void {
+  if (!word.some((part) => !part.quoted && /[*?[]/.test(textOf([part], read)))) return;
+  for (const pattern of fieldsOf(word, read)) {
     if (!/[*?\]]/.test(pattern)) continue;
+    const paths = files
+      .checkpoint()
+      .flatMap(([path]) => (path.startsWith("/") ? path : [path, `./${path}`, `${HOME}/${path}`]));
+    // Every pattern is compared with every path, so many of both would hang the page.
+    spend(paths.reduce((sum, path) => sum + path.length, 0));
     const fixed = pattern.split(/[*?[\]]/);
     const depth = pattern.split("/").length;
     const matches = (path: string): boolean =>
