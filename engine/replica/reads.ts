@@ -2,14 +2,19 @@
 import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { LogIndex } from "../raft/types.ts";
-import type { Stamp } from "../sim/process.ts";
+import { type Env, predates, type Stamp } from "../sim/process.ts";
 import { ProposalBatcher } from "./proposals.ts";
 import type { Service, ServiceTicket } from "./service.ts";
 
 interface Read {
   readonly ticket: ServiceTicket;
   readonly index: LogIndex | null;
+  /** The contexts of its earlier attempts, whose responses may still arrive. */
+  readonly earlier?: readonly string[];
 }
+
+/** A member that is cut off retries for as long as the read waits, so only this many attempts are remembered. */
+const EARLIER_MAX = 100;
 
 export class PendingReads {
   /** The `awake` time at which reads without an index are retried. */
@@ -18,11 +23,13 @@ export class PendingReads {
   waiting = new Map<string, Read>();
   readonly #names: ProposalBatcher;
   readonly #retryAfter: Micros;
+  readonly #acceptsEarlier: boolean;
 
   /** @param names issues tickets, from one counter for reads and proposals */
-  constructor(names: ProposalBatcher, retryAfter: Micros) {
+  constructor(names: ProposalBatcher, retryAfter: Micros, env: Pick<Env, "engine">) {
     this.#names = names;
     this.#retryAfter = retryAfter;
+    this.#acceptsEarlier = !predates(12, env);
   }
 
   /** Starts a read. Returns null if no leader is known. */
@@ -40,9 +47,10 @@ export class PendingReads {
 
   /** Sets the index that the read must wait for. @returns false if the read is unknown or already has one */
   setIndex(context: string, index: LogIndex): boolean {
-    const read = this.waiting.get(context);
+    const latest = this.#latestOf(context);
+    const read = this.waiting.get(latest);
     if (read === undefined || read.index !== null) return false;
-    this.waiting.set(context, { ...read, index });
+    this.waiting.set(latest, { ...read, index });
     return true;
   }
 
@@ -57,8 +65,8 @@ export class PendingReads {
   }
 
   /**
-   * Retries, because the request or response may be lost (etcd retries every 500 ms). A retry uses a new context, so
-   * that a late response to the first attempt is not mistaken for its own.
+   * Retries with a new context, because the request or response may be lost (etcd retries every 500 ms). On a slow link,
+   * each response arrives after the next retry. So, as in etcd, the response to any attempt of the read counts.
    */
   retryIfDue(peer: Peer, now: Micros): void {
     if (this.retryAt === null || now < this.retryAt) return;
@@ -66,8 +74,15 @@ export class PendingReads {
     for (const [context, read] of Array.from(this.waiting)) {
       if (read.index !== null) continue;
       this.waiting.delete(context);
-      this.#ask(peer, read);
+      const earlier = this.#acceptsEarlier ? [...(read.earlier ?? []), context].slice(-EARLIER_MAX) : [];
+      this.#ask(peer, { ...read, earlier });
     }
+  }
+
+  #latestOf(context: string): string {
+    if (this.waiting.has(context)) return context;
+    for (const [latest, { earlier }] of this.waiting) if (earlier?.includes(context)) return latest;
+    return context;
   }
 
   #ask(peer: Peer, read: Read): void {

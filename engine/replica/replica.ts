@@ -131,7 +131,7 @@ export class Replica implements Process {
     this.#emit = env.out.emit;
     this.#rng = env.rng;
     this.#proposals = new ProposalBatcher(this.#id);
-    this.#reads = new PendingReads(this.#proposals, config.electionTicks * config.tick);
+    this.#reads = new PendingReads(this.#proposals, config.electionTicks * config.tick, env);
     this.#wal = new Wal(this.#id, env.out);
   }
 

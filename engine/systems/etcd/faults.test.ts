@@ -55,6 +55,19 @@ it("a serializable read at the revision of a write fails at a follower that has 
   expect(cluster.call(follower, "KV/Range", read)).toMatchObject({ count: 1 });
 });
 
+it.each([500, 1_500])("a follower answers a linearizable read, although its link takes %i ms each way", (delay) => {
+  const { cluster, leader, follower } = threeMembers();
+  // A sudden delay above the election timeout would start an election.
+  for (const latency of [delay / 3, (2 * delay) / 3, delay].map((ms) => Math.round(ms * MS))) {
+    const quality = { ...DEFAULT_CONFIG.network, latencyMin: latency, latencyMax: latency };
+    cluster.order({ type: "link", link: { from: leader, to: follower }, quality });
+    cluster.order({ type: "link", link: { from: follower, to: leader }, quality });
+    cluster.pass(2 * SECOND);
+  }
+  cluster.call(leader, "KV/Put", { key: "a" });
+  expect(cluster.call(follower, "KV/Range", { key: "a" })).toMatchObject({ count: 1 });
+});
+
 it("a transfer of leadership to a crashed member lasts until the caller gives up", () => {
   const { cluster, leader, follower } = threeMembers();
   const targetId = cluster.call<m.PutResponse>(follower, "KV/Put", { key: "a" }).header?.memberId;
