@@ -31,6 +31,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `${at} the label “${shorten(problem.text, QUOTED_MAX)}” is longer than ${LABEL_LENGTH_MAX} characters.`;
         case "taken-label":
           return `${at} “${problem.text}” names another member. The logs belong to n1, n2 and so on, in order.`;
+        case "repeated-label":
+          return `${at} an earlier log also has the label “${problem.text}”. If a label ends in a number, put a colon after it.`;
         case "not-a-term":
           return `${at} “${shorten(problem.text, QUOTED_MAX)}” is not a term. A term is a whole number from 1 to ${INITIAL_TERM_MAX}.`;
         case "falls":
@@ -63,6 +65,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `${at}标签“${shorten(problem.text, QUOTED_MAX)}”超过了 ${LABEL_LENGTH_MAX} 个字符。`;
         case "taken-label":
           return `${at}“${problem.text}”是另一个成员的名字。各份日志依次属于 n1、n2 等成员。`;
+        case "repeated-label":
+          return `${at}前面已有一份日志的标签是“${problem.text}”。如果标签以数字结尾，请在它后面加冒号。`;
         case "not-a-term":
           return `${at}“${shorten(problem.text, QUOTED_MAX)}”不是任期。任期是 1 到 ${INITIAL_TERM_MAX} 的整数。`;
         case "falls":

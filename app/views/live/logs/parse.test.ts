@@ -41,7 +41,8 @@ it.each([
   ["t1 t1 t4", "“t1” is not a term."],
   ["(a) 1 1 (b) 1", "“b” is not a term."],
   ["n2 1 1\nn1 1", "Line 1: “n2” names another member."],
-  ["a 1 1\nb 1\na 1", "Line 3: “a” names another member."],
+  ["a 1 1\nb 1\na 1", "Line 3: an earlier log also has the label “a”."],
+  ["Server 1 1 1\nServer 2 1", "the label “Server”. If a label ends in a number, put a colon after it."],
   ["the leader for term 8: 1", "the label “the leader for term 8” is longer than 12 characters."],
 ])("%j is refused", (text, reason) => {
   expect(LOGS_MESSAGES.en.problem(parseLogs(text) as LogsProblem)).toContain(reason);

@@ -10,7 +10,7 @@ export interface TypedLogs {
 /** Lines count from 1, and include the blank ones. */
 export type LogsProblem = { readonly line: number } & (
   | { readonly why: "no-logs" | "too-many-members" }
-  | { readonly why: "not-a-term" | "long-label" | "taken-label"; readonly text: string }
+  | { readonly why: "not-a-term" | "long-label" | "taken-label" | "repeated-label"; readonly text: string }
   | { readonly why: "too-many-entries"; readonly count: number }
   | { readonly why: "falls"; readonly index: number; readonly term: number; readonly previous: number }
   | { readonly why: "mismatch"; readonly index: number; readonly term: number; readonly otherLine: number }
@@ -63,16 +63,15 @@ function rowsIn(text: string): Row[] {
 const isTerm = (word: string): boolean => /^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= INITIAL_TERM_MAX;
 
 /** Members are named by their place, so the label "n2" on the first log would stand beside the name "n1". */
-function isTaken(label: string, member: number, rows: readonly Row[]): boolean {
-  if (/^n\d$/.test(label)) return label !== `n${member + 1}`;
-  return label !== "" && rows.slice(0, member).some((row) => row.label === label);
-}
+const isTaken = (label: string, member: number): boolean => /^n\d$/.test(label) && label !== `n${member + 1}`;
 
 function problemOf({ line, label, words }: Row, member: number, rows: readonly Row[]): LogsProblem | [] {
   const wrong = words.find((word) => !isTerm(word));
   if (member >= MEMBERS_MAX) return { line, why: "too-many-members" };
   if (label.length > LABEL_LENGTH_MAX) return { line, why: "long-label", text: label };
-  if (isTaken(label, member, rows)) return { line, why: "taken-label", text: label };
+  if (isTaken(label, member)) return { line, why: "taken-label", text: label };
+  if (label !== "" && rows.slice(0, member).some((row) => row.label === label))
+    return { line, why: "repeated-label", text: label };
   if (wrong !== undefined) return { line, why: "not-a-term", text: wrong };
   return words.length > INITIAL_ENTRIES_MAX ? { line, why: "too-many-entries", count: words.length } : [];
 }
