@@ -36,17 +36,14 @@ const EMBEDS = {
   "a case": 'story="pause-fenced-write" at="1"',
 };
 
-/** The greatest height of a story in an article's column. */
+/** The greatest height of a story in an article's column. The longest texts need more, so their stage is scaled. */
 const COLUMN_HEIGHT_MAX = 680;
 
-/** Waits until the frame has the height that it asks for: room for an unscaled stage, or the limit of a column. */
+/** Waits until the frame has room for an unscaled stage. */
 async function settled(page: Page): Promise<void> {
   const room = page.frameLocator("iframe").locator("[role=presentation]");
-  const missing = (element: Element, limit: number) =>
-    innerWidth >= 576 && innerWidth <= 840 && innerHeight === limit
-      ? 0
-      : (element.querySelector("[inert]")?.clientHeight ?? 999) - element.clientHeight;
-  await expect.poll(() => room.evaluate(missing, COLUMN_HEIGHT_MAX)).toBeLessThanOrEqual(1);
+  const missing = (element: Element) => (element.querySelector("[inert]")?.clientHeight ?? 999) - element.clientHeight;
+  await expect.poll(() => room.evaluate(missing)).toBeLessThanOrEqual(1);
 }
 
 for (const [i, [name, attributes]] of Object.entries(EMBEDS).entries())
@@ -57,7 +54,10 @@ for (const [i, [name, attributes]] of Object.entries(EMBEDS).entries())
       await page.setViewportSize({ width: 1_280, height: 1_200 });
       const element = `<lockstep-story style="width:${width}px" ${attributes}></lockstep-story>`;
       await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script>${element}`));
-      await (i === 0 ? expect(page.locator("button img")).toBeVisible() : settled(page));
+      if (i === 0) await expect(page.locator("button img")).toBeVisible();
+      else if (name === "a story with the longest texts" && width === 700)
+        await expect(page.locator("iframe")).toHaveJSProperty("clientHeight", COLUMN_HEIGHT_MAX);
+      else await settled(page);
       const heights = await page
         .locator("lockstep-story")
         .evaluate(async (story: HTMLElementTagNameMap["lockstep-story"]) => {
