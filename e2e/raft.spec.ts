@@ -33,6 +33,8 @@ test("one click writes, and the page explains why a vote was denied", async ({ p
   await page.getByLabel("Speed").selectOption("0.01");
   await press(page, "Play");
   const votes = page.getByRole("region", { name: "Votes" });
+  // The tally opens on the rival with more votes, which depends on the instant of the pause.
+  await votes.getByRole("button", { name: "n2" }).click();
   await expect(votes).toContainText("n3 voted no: already voted for n3 in this term");
   await pause(page);
   await votes.getByRole("button", { name: "n3" }).click();

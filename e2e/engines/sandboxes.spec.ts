@@ -27,6 +27,8 @@ for (const engine of ["Firefox", "WebKit"] as const)
       await visitor.openMenuOf(/^n3: /);
       await visitor.click(/^Time out now/);
       await visitor.click(/^Play/);
+      // The tally opens on the rival with more votes, which depends on the instant of the pause.
+      await visitor.click(/^n2$/);
       await visitor.see(/n3 voted no: already voted for n3 in this term/);
       await visitor.click(/^Pause/);
       await visitor.click(/^n1: /);
@@ -69,6 +71,8 @@ for (const engine of ["Firefox", "WebKit"] as const)
 
     test("a user's lock is searched", LONGER_JOURNEY, async ({ visitor }) => {
       await visitor.open("/?sandbox=locks&edit=redis-buggy");
+      // Without a graphics card, drawing the run takes the cores that the search needs.
+      await visitor.click(/^Pause$/);
       await visitor.see(/Violated by a/);
     });
   });

@@ -44,6 +44,8 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await choose(page, "n3", "Time out now");
     await setSpeed(page, "0.01");
     await press(page, "Play");
+    // The tally opens on the rival with more votes, which depends on the instant of the pause.
+    await page.getByRole("region", { name: "Votes" }).getByRole("button", { name: "n2" }).click();
     await expect(page.getByText("n3 voted no")).toBeVisible();
     await pause(page);
     await check("during an election");
