@@ -43,6 +43,8 @@ export const SLOW_INPUTS: Readonly<Record<string, readonly Recipe[]>> = {
     ["", "compares:\n1", "", "λ ", "unset "],
     ["", ">f§ txn\n", ""],
     ["", ">f§ txn\n", "echo ", "*a ", ""],
+    ["", "λ >f§ ", "", "user add a\n", ""],
+    ["", "a§=b\n", "", "put a b\n", ""],
   ],
   "fault files": [
     ["cut ", "n1 and the ", "“", "", "“n1 from n2"],

@@ -53,6 +53,8 @@ interface Call {
 }
 
 const SHELLS = /^(?:\/(?:usr\/)?bin\/)?(?:ba|z|da)?sh$/;
+/** The settings of etcdctl that change what a command does here. */
+const SETTINGS = ["ENDPOINTS", "USER", "PASSWORD", "WRITE_OUT", "COMMAND_TIMEOUT", "WATCH_KEY", "WATCH_RANGE_END"];
 
 /** Whether another program, such as `etcdctl lock`, needs a shell of its own to run this one. */
 export function needsShell(path: string, rules: EngineRules): boolean {
@@ -169,17 +171,17 @@ export class Commands {
   /** Also names the settings that the user may expect the tool to see, and that it does not get. */
   #toolEnvironment(tool: string, call: Call): Variables {
     const { values, screen } = this.#parts;
-    const { variables, refused = [] } = values.scope.state;
     // `member add` prints the new member's variables without `export`, as lines for its settings file.
-    if (tool === "etcd") return { ...variables, ...call.own };
+    if (tool === "etcd") return { ...values.scope.state.variables, ...call.own };
     const env = this.#environment(call);
     if (tool !== "etcdctl") return env;
-    for (const name of [...Object.keys(variables), ...refused]) {
-      if (!/^ETCDCTL_(?:ENDPOINTS|USER|PASSWORD|WRITE_OUT|COMMAND_TIMEOUT|WATCH_\w+)$/.test(name) || name in env)
-        continue;
-      const flag = name.replace("ETCDCTL_", "--").replaceAll("_", "-").toLowerCase();
+    for (const setting of SETTINGS) {
+      const name = `ETCDCTL_${setting}`;
+      const isSet = values.scope.get(name) !== undefined;
+      if (name in env || !(isSet || values.scope.isRefused(name))) continue;
+      const flag = `--${setting.replaceAll("_", "-").toLowerCase()}`;
       if (!call.args.some((arg) => arg.startsWith(flag)))
-        screen.say({ rule: name in variables ? "not-exported" : "runs-without", figures: { name } });
+        screen.say({ rule: isSet ? "not-exported" : "runs-without", figures: { name } });
     }
     return env;
   }

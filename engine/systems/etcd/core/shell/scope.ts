@@ -43,9 +43,10 @@ export class Scope {
    * way to the flag, because etcdctl rejects the two together.
    */
   environmentFor(args: readonly string[]): Variables {
-    const isPassed = (name: string): boolean =>
-      this.#exported.has(name) || (name === "ETCDCTL_ENDPOINTS" && !args.some((arg) => arg.includes("--endpoints")));
-    return Object.fromEntries([...this.#values].filter(([name]) => !this.#needsExport || isPassed(name)));
+    if (!this.#needsExport) return Object.fromEntries(this.#values);
+    const own = args.some((arg) => arg.includes("--endpoints")) ? [] : ["ETCDCTL_ENDPOINTS"];
+    const passed = [...own, ...this.#exported].filter((name) => this.#values.has(name));
+    return Object.fromEntries(passed.map((name) => [name, this.#values.get(name) ?? ""]));
   }
 
   get(name: string): string | undefined {
