@@ -5,8 +5,8 @@ import type { BrowserFixture } from "./browser.ts";
 import { SLOW_4G } from "./story.ts";
 
 const VISITS = 5;
-/** Earlier commits list their stories in `.course` or `.card`. */
-const STORY_LINKS = ":is(.chapters, .course, .card) a[href*='story/']:visible";
+/** Earlier commits list their stories in `.chapters`, `.course` or `.card`. */
+const STORY_LINKS = ":is(.essentials, .chapters, .course, .card) a[href*='story/']:visible";
 
 /** Milliseconds from navigation to the first frame that shows the selector. */
 async function timeUntilShown(page: Page, selector: string): Promise<number> {
