@@ -1,6 +1,7 @@
-/** index.html serves many routes, and would ask for a route's files only after its own have run. */
+/** A page would ask for the files of its route or its lesson only after its own have run. So its head names them. */
 import { importSource } from "../vite/bundle.mjs";
 import { withScriptBefore } from "../vite/policy.mjs";
+import { LAYER_VIEWS, replayQuery } from "../vite/story-data.mjs";
 
 /** A story's page shares this chunk with index.html, so the manifest has only its file's name. */
 const STORY_CHUNK = "_main-";
@@ -34,16 +35,7 @@ function preloadEngine(href) {
 export async function withPreloads(index, manifest) {
   /** @type {typeof import("../../app/pages/home/first/route.ts")} */
   const { FIRST_NAMES, sandboxRoute } = await importSource("app/pages/home/first/route.ts");
-  const filesOf = (/** @type {string} */ module) => {
-    const keys = new Set([Object.keys(manifest).find((key) => key.startsWith(module)) ?? module]);
-    for (const key of keys) for (const imported of manifest[key]?.imports ?? []) keys.add(imported);
-    const needed = [...keys].flatMap((key) => {
-      const chunk = manifest[key];
-      if (chunk === undefined) throw new Error(`The build has no chunk for ${key}.`);
-      return [chunk.file, ...(chunk.css ?? [])];
-    });
-    return [...new Set(needed)].filter((file) => !index.includes(file)).join(" ");
-  };
+  const filesOf = (/** @type {string} */ module) => filesBeyond(index, manifest, [module]).join(" ");
   const sandboxes = FIRST_NAMES.map((name) => [name, filesOf(`app/pages/home/first/${name}.ts`)]);
   const files = JSON.stringify({ story: filesOf(STORY_CHUNK), ...Object.fromEntries(sandboxes) });
   const route = `(query=>query.has("story")?"story":(${String(sandboxRoute)})(query))(new URLSearchParams(location.search))`;
@@ -55,4 +47,44 @@ export async function withPreloads(index, manifest) {
     `for(const file of ${files}[${route}]?.split(" ")??[])` +
     `document.head.append(Object.assign(document.createElement("link"),${link}))`;
   return withScriptBefore(index, script, '<link rel="stylesheet"');
+}
+
+/**
+ * The replay and the stages that each lesson's first picture waits for. The page's own scripts contain the first
+ * lesson's replay, and the drawing.
+ *
+ * @param {string} template
+ * @param {import("vite").Manifest} manifest
+ * @param {readonly import("./story-data.ts").BuiltReplay[]} replays
+ * @returns {Promise<Map<string, string[]>>} URLs from the site's root, by story id
+ */
+export async function lessonPreloads(template, manifest, replays) {
+  /** @type {typeof import("../../app/views/story/layers.ts")} */
+  const { allLayersOf } = await importSource("app/views/story/layers.ts");
+  const query = replayQuery();
+  return new Map(
+    replays.map(({ story }, i) => {
+      const replay = i === 0 ? [] : [`replays/${story.id}.js${query}`];
+      const stages = allLayersOf(story).flatMap((layers) => (layers === "drawing" ? [] : LAYER_VIEWS[layers]));
+      return [story.id, [...replay, ...filesBeyond(template, manifest, stages)]];
+    }),
+  );
+}
+
+/**
+ * The scripts and styles of these modules and their static imports, without those that the page already names.
+ *
+ * @param {string} page
+ * @param {import("vite").Manifest} manifest
+ * @param {readonly string[]} modules the manifest's keys, or their beginnings
+ */
+function filesBeyond(page, manifest, modules) {
+  const keys = new Set(modules.map((module) => Object.keys(manifest).find((key) => key.startsWith(module)) ?? module));
+  for (const key of keys) for (const imported of manifest[key]?.imports ?? []) keys.add(imported);
+  const needed = [...keys].flatMap((key) => {
+    const chunk = manifest[key];
+    if (chunk === undefined) throw new Error(`The build has no chunk for ${key}.`);
+    return [chunk.file, ...(chunk.css ?? [])];
+  });
+  return [...new Set(needed)].filter((file) => !page.includes(file));
 }

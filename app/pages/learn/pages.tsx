@@ -32,6 +32,8 @@ export interface SiteInput extends PageShell {
   readonly linkedScript: string;
   /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
   readonly url?: string | undefined;
+  /** The files that a lesson's page requests together with its scripts, by story id. */
+  readonly preloads?: ReadonlyMap<string, readonly string[]> | undefined;
 }
 
 const ASSETS: Assets = { style, path: "stories/plain" };
@@ -146,11 +148,17 @@ function homeOf({ index, home = index, url }: SiteInput): SiteFile[] {
   return [["/index.html", home.replace(/<meta\s+property="og:image"[^>]*>/, () => preview)]];
 }
 
-function storyPage({ index }: SiteInput, story: StoryOutcome, named: string): string {
+function preloadTag(file: string): string {
+  const kind = file.endsWith(".css") ? 'rel="preload" as="style"' : 'rel="modulepreload"';
+  return `<link ${kind} crossorigin href="${UP}${file}">`;
+}
+
+function storyPage({ index, preloads }: SiteInput, story: StoryOutcome, named: string): string {
+  const links = (preloads?.get(story.id) ?? []).map(preloadTag).join("");
   const changes: readonly (readonly [RegExp, string])[] = [
     [/<html/, `<html data-story="${story.id}"`],
     [/<title>[^<]*<\/title>/, named],
-    [/<\/head>/, `<noscript><link rel="stylesheet" href="${UP}${ASSETS.path}.css"></noscript></head>`],
+    [/<\/head>/, `${links}<noscript><link rel="stylesheet" href="${UP}${ASSETS.path}.css"></noscript></head>`],
     [/<\/body>/, `<noscript>${body(<ScenesPage story={story} />, UP)}</noscript></body>`],
   ];
   const bare = index
