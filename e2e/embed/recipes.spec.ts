@@ -259,9 +259,13 @@ test(
 async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width", unknown>): Promise<void> {
   const frame = page.locator("iframe").first();
   const slide = frame.contentFrame().locator("main");
+  const isStoryOnTop = () =>
+    page.evaluate(() => document.elementFromPoint(innerWidth / 2, innerHeight / 2)?.localName === "iframe");
   const press = async (key: string, expected: { slide: number; stop: number }): Promise<void> => {
     await page.keyboard.press(key);
     await expect(page).toHaveURL(new RegExp(`[#/]${expected.slide}$`));
+    // Slidev changes the URL while the last slide still covers the next, and the slide on top gets the next key.
+    await expect.poll(isStoryOnTop).toBe(expected.slide === 2);
     await expect(slide).toHaveAttribute("data-stands", String(expected.stop));
   };
   await press("PageDown", { slide: 2, stop: 1 });
