@@ -1,7 +1,7 @@
 /** The few things that the journeys need from a browser, whichever protocol controls it. */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import type { Frame, Page } from "@playwright/test";
+import { expect, type Frame, type Page } from "@playwright/test";
 
 /** Expressions are JavaScript, and run in the current frame. */
 export interface Driver {
@@ -21,10 +21,29 @@ export type Launch = (executable: string, use: (driver: Driver) => Promise<void>
 export const WINDOW = { width: 1_366, height: 900 };
 export const STARTING = { timeout: 60_000, intervals: [100] };
 
+/** In Firefox, each script has its own globals, so a click is noted in the document. */
+const CLICKED = "document.documentElement.dataset.clicked";
+const DELIVERY = { timeout: 10_000, intervals: [50] };
+
 /** WebDriver returns an element as an object with one field. */
 export function elementId(reference: unknown): string {
   if (reference === null) throw new Error("There is no such element.");
   return String(Object.values(reference as object)[0]);
+}
+
+/**
+ * An embed's members glide to their places while its frame takes its size, so a click can land where one just was.
+ * This makes such a miss an error, after which the visitor aims again.
+ */
+export async function confirmClick(
+  evaluate: Driver["evaluate"],
+  element: string,
+  click: () => Promise<unknown>,
+): Promise<void> {
+  await evaluate(`delete ${CLICKED}`);
+  await evaluate(`${element}.addEventListener("click", () => (${CLICKED} = "yes"), { once: true })`);
+  await click();
+  await expect.poll(() => evaluate(CLICKED), DELIVERY).toBe("yes");
 }
 
 export async function stop(child: ChildProcess): Promise<void> {

@@ -8,14 +8,10 @@ import { connect, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
-import { type Driver, elementId, type Launch, STARTING, stop, WINDOW } from "./driver.ts";
+import { confirmClick, type Driver, elementId, type Launch, STARTING, stop, WINDOW } from "./driver.ts";
 
 type Send = (command: string, parameters: object) => Promise<unknown>;
 type Reply = [type: 1, id: number, error: object | null, result: { value?: unknown } | null];
-
-/** Each script has its own globals, so a click is noted in the document. */
-const CLICKED = "document.documentElement.dataset.clicked";
-const DELIVERY = { timeout: 10_000, intervals: [50] };
 
 export const withFirefox: Launch = async (executable, use) => {
   const profile = await mkdtemp(join(tmpdir(), "lockstep-firefox-"));
@@ -46,8 +42,6 @@ function driverOf(send: Send): Driver {
   };
   // Inside a frame, Marionette ignores the transform with which reveal.js scales a slide. So the page gets the click.
   const clickInFrame = async (element: string, frame: string): Promise<void> => {
-    await evaluate(`delete ${CLICKED}`);
-    await evaluate(`${element}.addEventListener("click", () => (${CLICKED} = "yes"), { once: true })`);
     const inner = (await evaluate(`${element}.getBoundingClientRect().toJSON()`)) as DOMRect;
     const width = Number(await evaluate("innerWidth"));
     await send("SwitchToParentFrame", {});
@@ -65,8 +59,6 @@ function driverOf(send: Send): Driver {
     } finally {
       await enterFrame(frame);
     }
-    // The element can move after it was measured. A miss is an error, as in WebDriver, so that the visitor aims again.
-    await expect.poll(() => evaluate(CLICKED), DELIVERY).toBe("yes");
   };
   return {
     async open(url) {
@@ -76,8 +68,9 @@ function driverOf(send: Send): Driver {
     reload: () => send("Refresh", {}),
     evaluate,
     async click(element) {
-      if (currentFrame === undefined) await send("ElementClick", { id: elementId(await evaluate(element)) });
-      else await clickInFrame(element, currentFrame);
+      const frame = currentFrame;
+      if (frame === undefined) await send("ElementClick", { id: elementId(await evaluate(element)) });
+      else await confirmClick(evaluate, element, () => clickInFrame(element, frame));
     },
     enterFrame,
     screenshot: async () => Buffer.from(String(await send("TakeScreenshot", { full: false })), "base64"),

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { expect } from "@playwright/test";
-import { elementId, type Launch, STARTING, stop, WINDOW } from "./driver.ts";
+import { confirmClick, elementId, type Launch, STARTING, stop, WINDOW } from "./driver.ts";
 
 export const withWebKit: Launch = async (executable, use) => {
   const screen = `${WINDOW.width}x${WINDOW.height}x24`;
@@ -26,14 +26,22 @@ const withSession: Launch = async (server, use) => {
   const session = `${server}/session/${sessionId}`;
   const post = (command: string, body: object) => request("POST", `${session}/${command}`, body);
   const evaluate = (expression: string) => post("execute/sync", { script: `return ${expression}`, args: [] });
+  const click = async (element: string) => await post(`element/${elementId(await evaluate(element))}/click`, {});
+  let isInFrame = false;
   try {
     await post("window/rect", WINDOW);
     await use({
-      open: (url) => post("url", { url }),
+      async open(url) {
+        isInFrame = false;
+        await post("url", { url });
+      },
       reload: () => post("refresh", {}),
       evaluate,
-      click: async (element) => await post(`element/${elementId(await evaluate(element))}/click`, {}),
-      enterFrame: async (element) => await post("frame", { id: await evaluate(element) }),
+      click: (element) => (isInFrame ? confirmClick(evaluate, element, () => click(element)) : click(element)),
+      async enterFrame(element) {
+        await post("frame", { id: await evaluate(element) });
+        isInFrame = true;
+      },
       screenshot: async () => Buffer.from(String(await request("GET", `${session}/screenshot`)), "base64"),
     });
   } finally {
