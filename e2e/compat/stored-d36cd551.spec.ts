@@ -1,11 +1,10 @@
 /** The site and the package open what users of release d36cd551 have stored. */
-import type { Page } from "@playwright/test";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
-import { expectFacts, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
+import { expectFacts, expectProgress, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
 
-const { storedPath, storedText } = storedBy("d36cd551");
+const { storedPath } = storedBy("d36cd551");
 
 test.use({ viewport: WINDOW });
 
@@ -23,21 +22,5 @@ test("an etcd story's file exports with its title and captions", async ({ instal
   await expect(page.getByRole("button", { name: /^n1\b.*leader.*term 2/ }).first()).toBeVisible();
 });
 
-async function expectThreeLessonsDone(page: Page): Promise<void> {
-  const done = page.locator(".course li[data-is=done]");
-  await expect(done).toHaveCount(3);
-  for (const topic of ["Log replication", "Leases and TTL", "Fair lock by revision"])
-    await expect(done.filter({ hasText: topic })).toHaveCount(1);
-}
-
-test("progress is restored from a file, and from the browser's storage", async ({ page }) => {
-  await page.goto("/stories/");
-  await page.locator(".progress input").setInputFiles(storedPath("lockstep-progress.json"));
-  await expectThreeLessonsDone(page);
-  await page.evaluate((text) => {
-    localStorage.clear();
-    Object.assign(localStorage, JSON.parse(text));
-  }, storedText("local-storage.json"));
-  await page.reload();
-  await expectThreeLessonsDone(page);
-});
+test("progress is restored from a file, and from the browser's storage", ({ page }) =>
+  expectProgress(page, "d36cd551", ["Log replication", "Leases and TTL", "Fair lock by revision"]));

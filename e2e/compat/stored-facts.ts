@@ -25,6 +25,13 @@ const IN_CI = new Set([
   "redis-crash-stack",
   "lesson-lease-scene",
   "etcd-story",
+  // Engine 12
+  "console-engine-12",
+  "raft-logs-answered",
+  "redis-before-the-copy",
+  "story-zookeeper",
+  "lesson-same-fault-scene",
+  "embed-raft-exercise",
 ]);
 
 /** The links of a release's `expected.json`, each with the tag of its tier. */
@@ -91,4 +98,23 @@ export async function expectFacts(page: Page, link: string, facts: readonly stri
     else await expect.poll(shown, LOADING).toMatch(new RegExp(asWordedNow(fact)));
   }
   expect(await shown()).not.toMatch(/differs from the one|may end differently/);
+}
+
+/** Expects exactly the steps with these topics to be done, after an import and with the release's `localStorage`. */
+export async function expectProgress(page: Page, release: Release, topics: readonly string[]): Promise<void> {
+  const { storedPath, storedText } = storedBy(release);
+  const expectDone = async (): Promise<void> => {
+    const done = page.locator(".course li[data-is=done]");
+    await expect(done).toHaveCount(topics.length);
+    for (const topic of topics) await expect(done.filter({ hasText: topic })).toHaveCount(1);
+  };
+  await page.goto("/stories/");
+  await page.locator(".progress input").setInputFiles(storedPath("lockstep-progress.json"));
+  await expectDone();
+  await page.evaluate((text) => {
+    localStorage.clear();
+    Object.assign(localStorage, JSON.parse(text));
+  }, storedText("local-storage.json"));
+  await page.reload();
+  await expectDone();
 }
