@@ -73,13 +73,21 @@ test("the Embed dialog's snippet plays on a dark Chinese page with only the poli
 // The browser reports the scripts that it blocks, so this page is not watched.
 test("without JavaScript, the element and a plain iframe show the poster with a link", async ({ context, hosts }) => {
   const page = await context.newPage();
-  const inside = [`${hosts.examples}mdx/`, `${hosts.site}embed.html#story=figure-8`];
+  const inside = [
+    `${hosts.examples}mdx/`,
+    ...["player.html", "embed.html"].flatMap((file) =>
+      ["figure-8", "lock-queue"].map((id) => `${hosts.site}${file}#story=${id}`),
+    ),
+  ];
   await page.goto(
     hosts.page(
       inside.map((src, i) => `<iframe id="f${i}" sandbox src="${src}" width="600" height="600"></iframe>`).join(""),
     ),
   );
   await expect(page.frameLocator("#f0").locator("a[href$='story/crash-the-leader/'] img")).toBeVisible();
-  await expect(page.frameLocator("#f1").locator("a:visible")).toHaveAttribute("href", "story/figure-8/");
-  await expect.poll(() => hosts.fetched).toContain("/lab/story/figure-8/poster.en.light.svg");
+  // Only `embed.html` has the posters of cases.
+  for (const [i, href] of ["story/figure-8/", "stories/", "story/figure-8/", "story/lock-queue/"].entries())
+    await expect(page.frameLocator(`#f${i + 1}`).locator("a:visible")).toHaveAttribute("href", href);
+  for (const id of ["figure-8", "lock-queue"])
+    await expect.poll(() => hosts.fetched).toContain(`/lab/story/${id}/poster.en.light.svg`);
 });

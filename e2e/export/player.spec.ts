@@ -1,5 +1,5 @@
 /** `player.html`: what it loads, and where it runs. */
-import { writeFileSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { embedBlocks } from "../../scripts/build/budgets.mjs";
@@ -30,6 +30,11 @@ for (const id of ["thundering-herd", "whole-stack"])
     await page.evaluate(() => mounted.link());
     expect(hosts.fetched.some((url) => ENGINE.test(url))).toBe(true);
   });
+
+test("the player has none of the site's workers, which would repeat its engine", () => {
+  const blocks = readdirSync(join(SITE, "player"));
+  expect(blocks.filter((name) => /^engine-core|worker-program/.test(name))).toEqual([expect.stringMatching(/^engine/)]);
+});
 
 test("its policy allows no connections, and a failed download is repeated", async ({ page, context, hosts }) => {
   await page.goto(`${hosts.site}player.html`.concat("#story=figure-8"));

@@ -9,7 +9,7 @@ import { applyAppearance, pageUrl } from "./appearance.ts";
 import { positionOf, Reporter } from "./events.ts";
 import { openOther } from "./open.ts";
 import { requestQueue } from "./port.ts";
-import { readCommand, readRequest, type ValidRequest } from "./requests.ts";
+import { readRequest, type ValidRequest } from "./requests.ts";
 import { COMMANDS_MAX, RequestError, type EmbedContent } from "./content.ts";
 import { begin, emit, hostCommands, useFrame } from "./state.ts";
 
@@ -111,6 +111,7 @@ async function setValue(playback: Playback, value: number): Promise<void> {
 }
 
 async function dispatch(show: EmbedContent, request: unknown): Promise<void> {
+  const { readCommand } = await import("./read-command.ts");
   const command = readCommand(request, show.playback.view());
   if (!show.acceptsCommands) throw new RequestError({ rule: "too-many", deeds: COMMANDS_MAX });
   hostCommands.add(command);

@@ -2,14 +2,18 @@
 import { plotOf } from "../../../engine/replay.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
-import { STORY_BLOCK } from "../../shared/player/manifest.ts";
-import { inlineBlock, unpackText } from "../../shared/player/packed.ts";
+import { type Packed, STORY_BLOCK } from "../../shared/player/manifest.ts";
+import { inlineBlock } from "../../shared/player/packed.ts";
 import { loadSliderViews } from "../../views/slider/lazy.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
 
+/** The loader in `unpack.ts` lends its decompressor, so that the main block needs none. */
+declare const lockstepRuntime: { unpackText(block: Packed): string };
+
 const block = inlineBlock(`./${STORY_BLOCK}`);
 /** The file has no replay if that would make it too large. */
-const bundle: (Omit<StoryBundle, "replay"> & Partial<StoryBundle>) | null = block && JSON.parse(unpackText(block));
+const bundle: (Omit<StoryBundle, "replay"> & Partial<StoryBundle>) | null =
+  block && JSON.parse(lockstepRuntime.unpackText(block));
 
 export const INCLUDED_STORY = bundle && {
   id: bundle.story.id,

@@ -5,7 +5,8 @@ import type { RunView } from "../../playback/playback.ts";
 import type { Answer } from "../../sdk/protocol.ts";
 import { readOptions } from "./options.ts";
 import { requestQueue } from "./port.ts";
-import { readCommand, readRequest } from "./requests.ts";
+import { readCommand } from "./read-command.ts";
+import { readRequest } from "./requests.ts";
 import { RequestError } from "./content.ts";
 
 const VIEW = { leader: { id: "n2", term: 1 }, lock: { holds: "c2" }, clients: ["c1", "c2"] } as unknown as RunView;

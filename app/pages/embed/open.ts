@@ -1,7 +1,7 @@
 /** Loads the story or run that an embed's options name, and starts it according to `start`. */
 import { currentLang } from "../../i18n/store.ts";
 import { isControl } from "../../playback/replay/controls.ts";
-import { isChallengeLink } from "../../shared/link/fragment.ts";
+import { hasChallenge } from "../../shared/link/body-kind.ts";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { applyAppearance } from "./appearance.ts";
@@ -19,6 +19,7 @@ import {
   startOf,
   wantsLive,
   wantsScenes,
+  withLinkBody,
 } from "./options.ts";
 import { RequestError, type EmbedContent } from "./content.ts";
 import { begin, play, useFrame } from "./state.ts";
@@ -74,15 +75,16 @@ export async function openOther({
   if (control !== undefined && !CONTROL_NAMES.includes(control))
     throw new RequestError({ rule: "unknown-control", allowed: CONTROL_NAMES });
   const link = s?.includes("s=") ? s : `#s=${s}`;
-  const decoded =
-    s === undefined || isChallengeLink(link) ? null : (await import("../../shared/link/link.ts")).decodeLink(link);
-  if (decoded?.ok === false) throw new RequestError({ rule: "bad-link", ...decoded.problem });
   const kept = Object.entries(useFrame.getState().options).filter(([name]) =>
     ["lang", "theme", "size", "show", "act", "keys"].includes(name),
   );
   const named = Object.entries({ story, control, challenge, file }).filter(([, value]) => value !== undefined);
   const source = s === undefined ? Object.fromEntries(named) : { link };
-  const options: EmbedOptions = { ...Object.fromEntries(kept), ...source };
+  const options = await withLinkBody({ ...Object.fromEntries(kept), ...source });
+  if (s !== undefined && !(await isChallenge(options))) {
+    const decoded = (await import("../../shared/link/link.ts")).decodeLink(link);
+    if (!decoded.ok) throw new RequestError({ rule: "bad-link", ...decoded.problem });
+  }
   const show = await contentFor(options);
   if (show === null) throw new RequestError({ rule: "unknown-story", allowed: STORY_IDS });
   mountContent(show, options, []);
@@ -109,9 +111,9 @@ async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   return await (await import("./live/content.tsx")).liveContent(options, (id) => openOther({ story: id }).then(play));
 }
 
-async function isChallenge({ challenge, file, link }: EmbedOptions): Promise<boolean> {
+async function isChallenge({ challenge, file, linkBody = "" }: EmbedOptions): Promise<boolean> {
   if (file !== undefined) return await (await import("../../shared/link/run-file.ts")).isChallengeFile(file);
-  return challenge !== undefined || (link !== undefined && isChallengeLink(link));
+  return challenge !== undefined || hasChallenge(linkBody);
 }
 
 function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions: readonly InvalidOption[]): void {

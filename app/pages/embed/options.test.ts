@@ -10,6 +10,7 @@ import {
   wantsLive,
   wantsScenes,
   wantsStack,
+  withLinkBody,
 } from "./options.ts";
 
 const linkTo = (body: object): string => `#s=1.${deflateRawSync(JSON.stringify(body)).toString("base64url")}`;
@@ -96,8 +97,8 @@ describe.each<[string, (options: EmbedOptions) => boolean, EmbedOptions[], Embed
     [{ link: PLAIN }, { at: "start" }, { link: STACK, at: "start" }, { size: "talk", terminal: true }],
   ],
 ])("an embed %s", (_, decide, accepted, rejected) => {
-  it.each(accepted)("with %o", (options) => expect(decide(options)).toBe(true));
-  it.each(rejected)("but not with %o", (options) => expect(decide(options)).toBe(false));
+  it.each(accepted)("with %o", async (options) => expect(decide(await withLinkBody(options))).toBe(true));
+  it.each(rejected)("but not with %o", async (options) => expect(decide(await withLinkBody(options))).toBe(false));
 });
 
 it.each<["story" | "slider" | "live run", EmbedOptions, string]>([

@@ -1,14 +1,6 @@
-/** Validates the host page's requests. Unknown fields are rejected, and commands use the same schema as links. */
+/** Validates the host page's requests. Unknown fields are rejected. */
 import * as v from "valibot";
-import {
-  clientName,
-  type Command,
-  CommandSchema,
-  CONSOLE_TEXT_MAX,
-  integer,
-  type StepKind,
-} from "../../../engine/index.ts";
-import type { RunView } from "../../playback/playback.ts";
+import { CONSOLE_TEXT_MAX, integer, type StepKind } from "../../../engine/index.ts";
 import type { Request } from "../../sdk/protocol.ts";
 import type { Speed } from "../../shared/speed.ts";
 import { SpeedSchema, StorySchema } from "../../shared/url/ranges.ts";
@@ -17,9 +9,6 @@ import { RequestError } from "./content.ts";
 
 const maybe = v.exactOptional;
 const LINK_LENGTH_MAX = 131_072;
-/** Limits the values in a command, because a structured clone may contain cycles and arrays of any length. */
-const VALUES_MAX = 1_000;
-const PROCESS_FIELDS = new Set(["process", "from", "to", "member", "client", "id"]);
 
 const isStepKind = (kind: unknown): boolean =>
   typeof kind === "string" && /^(?:event|message|role|lock|step:[\w*-]{1,40})$/.test(kind);
@@ -67,26 +56,7 @@ export function readRequest(message: unknown): ValidRequest {
   return request as ValidRequest;
 }
 
-/** Replaces `leader`, `holder` and client letters with process ids, and validates the command. */
-export function readCommand(command: unknown, { leader, lock, clients }: RunView): Command {
-  const idOf = (name: string): string => {
-    if (name === "leader" && leader.id === null) throw new RequestError({ rule: "no-leader" });
-    const program = clients.find((id) => clientName(id) === name);
-    return (name === "leader" ? leader.id : name === "holder" ? lock?.holds : program) ?? name;
-  };
-  let values = 0;
-  const named = (value: unknown, field: string): unknown => {
-    values += Array.isArray(value) ? value.length : 1;
-    if (values > VALUES_MAX) throw new RequestError({ rule: "invalid", field: "command", problem: "too large" });
-    if (typeof value === "string" && PROCESS_FIELDS.has(field)) return idOf(value);
-    if (Array.isArray(value)) return value.map((item) => named(item, field));
-    if (Object.prototype.toString.call(value) !== "[object Object]") return value;
-    return Object.fromEntries(Object.entries(value as object).map(([key, item]) => [key, named(item, key)]));
-  };
-  return validate(CommandSchema, named(command, ""));
-}
-
-function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
+export function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
   const read = v.safeParse(schema, value, { abortEarly: true });
   if (read.success) return read.output;
   const [issue] = read.issues;

@@ -4,8 +4,7 @@
  */
 import { currentLang } from "../../i18n/store.ts";
 import type { Answer } from "../../sdk/protocol.ts";
-import { isLink } from "../../shared/link/fragment.ts";
-import { redirectToRelease } from "../../shared/link/releases.ts";
+import { isLink } from "../../shared/link/find.ts";
 import { loadPlayerFile, storedFilePath } from "../../shared/player/files.ts";
 import { bytesOf } from "../../shared/player/packed.ts";
 import { parseParams } from "../../shared/url/location.ts";
@@ -20,7 +19,7 @@ import { listenForKeys } from "./keys.ts";
 import { MESSAGES } from "./messages.ts";
 import { fileIn, notLoaded, NotOpenedError } from "./not-opened.ts";
 import { openEmbed } from "./open.ts";
-import { type EmbedOptions, readOptions } from "./options.ts";
+import { type EmbedOptions, readOptions, withLinkBody } from "./options.ts";
 import { waitForFile, waitForHandshake } from "./port.ts";
 import { pauseFor, useFrame } from "./state.ts";
 
@@ -43,18 +42,20 @@ export async function startEmbed(root: HTMLElement, defaults: EmbedOptions = {})
   else port.postMessage({ type: "refused", id: null, ...failure.refusal, message: failure.message } satisfies Answer);
 }
 
+/** If the code that reads a link fails to load, opening that link tries again and reports the failure. */
+async function redirectToRelease(): Promise<boolean> {
+  const releases = isLink(location.hash) ? await import("../../shared/link/releases.ts").catch(() => null) : null;
+  return releases !== null && (await releases.redirectToRelease());
+}
+
 /** The frame displays a failure itself, because there may be no host page to do so. */
 async function openFromUrl(defaults: EmbedOptions, handshake: Promise<MessagePort>): Promise<NotOpenedError | null> {
   const { options: given, invalidOptions } = readOptions(location, isLink(location.hash));
   const options = { ...defaults, ...given };
   applyAppearance(options);
   try {
-    await openEmbed(
-      options.src === undefined
-        ? options
-        : { ...options, file: (await storedFile(options.src)) ?? (await fileFrom(handshake)) },
-      invalidOptions,
-    );
+    const file = options.src === undefined ? null : ((await storedFile(options.src)) ?? (await fileFrom(handshake)));
+    await openEmbed(await withLinkBody({ ...options, ...(file && { file }) }), invalidOptions);
     return null;
   } catch (error) {
     const failure = error instanceof NotOpenedError ? error : notLoaded(currentLang(), error);

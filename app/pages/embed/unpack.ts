@@ -3,11 +3,11 @@
  * and is unpacked on demand, so ten posters in an article do not parse ten engines. The Content-Security-Policy lists
  * each block's hash.
  */
-import { inflateSync } from "fflate";
 import type { Answer } from "../../sdk/protocol.ts";
 import { blockPath, loadedPlayerFile, loadPlayerFile } from "../../shared/player/files.ts";
 import { type ChunkTable, MAIN, type Packed } from "../../shared/player/manifest.ts";
-import { bytesOf, inlineBlock } from "../../shared/player/packed.ts";
+import { inlineBlock } from "../../shared/player/packed.ts";
+import { unpackText } from "../../shared/player/unpack-text.ts";
 import { blockFromHost, HANDSHAKE_MS, waitForHost } from "./host-blocks.ts";
 
 /** `scripts/vite/player.mjs` compiles chunks against this interface. */
@@ -16,6 +16,7 @@ interface Runtime {
   optional(path: string): object | null;
   load?(path: string): Promise<void>;
   addStyle?(css: string): void;
+  unpackText?(block: Packed): string;
   workerProgram?(path: string, systems?: readonly string[]): Promise<string>;
 }
 type Definition = (require: (path: string) => object, module: object, exports: object, runtime: Runtime) => void;
@@ -94,8 +95,7 @@ function define(name: string): void {
   const block = blockNamed(name);
   if (block === undefined) throw new Error(`${blockPath(name, version)} could not be loaded.`);
   const script: HTMLScriptElement & { chunks?: Definitions } = document.createElement("script");
-  // This script is in every page, and fflate is a third of the size of pako, which links need.
-  script.text = new TextDecoder().decode(inflateSync(bytesOf(block.base64), { out: new Uint8Array(block.bytes) }));
+  script.text = unpackText(block);
   document.head.append(script);
   script.remove();
   if (script.chunks === undefined) throw new Error(`The browser did not run the block ${name}.`);
@@ -125,7 +125,7 @@ function showFailure(message: string): void {
 function start(): void {
   try {
     define(MAIN);
-    run(definitions, pathOf(MAIN), { load, addStyle, workerProgram });
+    run(definitions, pathOf(MAIN), { load, addStyle, unpackText, workerProgram });
   } catch (error) {
     showFailure(`Lockstep could not start. Lockstep 无法启动。${String(error)}`);
     throw error;

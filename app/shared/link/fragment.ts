@@ -1,16 +1,14 @@
 /**
- * Finds a run's link in a URL fragment and decompresses it, even if a chat, mail client or terminal has mangled it. It
- * is synchronous and needs no schema, so the engine version is known before anything starts. `link-body.ts` validates
- * the contents.
+ * Decompresses the link in a URL fragment. It is synchronous and needs no schema, so the engine version is known before
+ * anything starts. `find.ts` locates the link, and `link-body.ts` validates its contents.
  */
+import { hasChallenge, hasStory } from "./body-kind.ts";
+import { isLink, linkStarts, PACKED_BYTES_MAX, TEXT_MAX } from "./find.ts";
 import { inflate } from "./inflate.ts";
 
-export const PACKED_BYTES_MAX = 65_536;
+export { isLink, PACKED_BYTES_MAX };
+
 export const UNPACKED_BYTES_MAX = 1_048_576;
-/** Base64 needs four characters per three bytes. The rest allows for the URL and any surrounding text. */
-const TEXT_MAX = 2 * PACKED_BYTES_MAX;
-/** A text may contain several links. This many are tried, until one is complete. */
-const TRIES_MAX = 10;
 /** The link format: `s=1.` and then deflated JSON in base64url. Every future release must read it. */
 export const FORM = "1";
 /** The hash recipe of links that name none, which are those of engine 7. */
@@ -39,11 +37,6 @@ export type Unpacked =
   | { readonly is: "too-large"; readonly limit: number }
   | { readonly is: "not-a-link" };
 
-/** Whether a fragment is meant as a run's link, even a damaged one. */
-export function isLink(hash: string): boolean {
-  return /[#&]s=/.test(hash) || unpackFragment(hash).is !== "not-a-link";
-}
-
 /** Null when there is no link in the text. */
 export function readFragment(text: string): Fragment | null {
   const found = unpackFragment(text);
@@ -58,28 +51,16 @@ export function readFragment(text: string): Fragment | null {
   return { form: FORM, engine, recipe, run, link };
 }
 
-/** Quotation marks inside JSON strings are escaped, and a view's `story` is a string, so no parsing is needed. */
-export const hasStory = (json: string): boolean => /"story"\s*:\s*\{/.test(json);
+/** The JSON in a link, as far as it can be read. Empty if the text has no link. */
+export function bodyOf(text: string): string {
+  const found = unpackFragment(text);
+  return "body" in found ? found.body : "";
+}
 
 /** Whether the link has a `story`, and so plays as one. */
-export function isStoryLink(text: string): boolean {
-  const found = unpackFragment(text);
-  return "body" in found && hasStory(found.body);
-}
+export const isStoryLink = (text: string): boolean => hasStory(bodyOf(text));
 
-/** Whether the link was made in the whole-stack view. */
-export function isStackLink(text: string): boolean {
-  const found = unpackFragment(text);
-  return "body" in found && found.body.includes('"stack":true');
-}
-
-/** A run's JSON has no field of this name, except inside a request that a terminal sends. */
-export const hasChallenge = (json: string): boolean => /"challenge"\s*:/.test(json) && !/"hash"\s*:/.test(json);
-
-export function isChallengeLink(text: string): boolean {
-  const found = unpackFragment(text);
-  return "body" in found && hasChallenge(found.body);
-}
+export const isChallengeLink = (text: string): boolean => hasChallenge(bodyOf(text));
 
 /** Engine 7 rejects links with any other field, and cannot report that they come from a newer release. */
 const ENGINE_7_FIELDS = {
@@ -105,55 +86,18 @@ function fitsEngine7(text: string): boolean {
 /** @param text a URL, a fragment with or without `#`, or text that contains one */
 export function unpackFragment(text: string): Unpacked {
   if (text.length > TEXT_MAX) return { is: "too-large", limit: PACKED_BYTES_MAX };
-  const plain = normalize(text);
   let first: Unpacked = { is: "not-a-link" };
-  // Quoted-printable mail writes "=" as "=3D", and a Chinese input method may replace the full stop.
-  const marks = [...plain.matchAll(/(?:^|[^0-9a-z])s\s*=(?:3D)?\s*(\w{0,8})(?:\s*[.。]|(?!\w))/gi)];
-  for (const { 0: mark, 1: form = "", index } of marks.slice(0, TRIES_MAX)) {
-    // Without a full stop, it is either truncated or not a link.
-    if (!/[.。]$/.test(mark) && !/^\d*$/.test(form)) continue;
-    const found = unpackFrom(form, plain.slice(index + mark.length));
+  for (const { form, rest } of linkStarts(text)) {
+    const found = unpackFrom(form, rest);
     if (found.is === "whole") return found;
     if (first.is === "not-a-link") first = found;
   }
   return first;
 }
 
-/** Undoes HTML entities, percent-encoding and typographic substitutions. */
-function normalize(text: string): string {
-  let plain = text;
-  for (let i = 0; i < 3; i += 1)
-    plain = plain.replace(/&(#x?[0-9a-f]{1,6}|[a-z]{2,6});/gi, entity).replace(/(?:%[0-9a-f]{2})+/gi, percent);
-  // Normalise full-width letters and ligatures, drop zero-width characters, and turn dashes back into hyphens.
-  return plain
-    .normalize("NFKC")
-    .replace(/[\p{Cf}\p{Mn}]/gu, "")
-    .replace(/[\u2010\u2212]/g, "-")
-    .replace(/[\u2013\u2014]/g, "--");
-}
-
-const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
-
-function entity(whole: string, name: string): string {
-  const [, hex, code] = /^#(x?)([0-9a-f]+)$/i.exec(name) ?? [];
-  // The other entities seen in practice are invisible: spaces and word-break hints.
-  if (code === undefined) return ENTITIES[name.toLowerCase()] ?? (name.length < 3 ? whole : " ");
-  const point = Number.parseInt(code, hex === "" ? 10 : 16);
-  return point > 0x10ffff ? " " : String.fromCodePoint(point);
-}
-
-function percent(codes: string): string {
-  try {
-    return decodeURIComponent(codes);
-  } catch {
-    return " ";
-  }
-}
-
 /** @param rest the text after the link's full stop */
 function unpackFrom(form: string, rest: string): Unpacked {
   const letters = /^[\w-]*/.exec(rest)?.[0] ?? "";
-  if (/\D/.test(form)) return { is: "not-a-link" };
   if (form !== "" && form !== FORM) return { is: "newer", form, link: `s=${form}.${letters}` };
   const found = unpackBase64(letters);
   if (found.is !== "cut") return found;

@@ -1,6 +1,6 @@
 /** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
 import { bodyOf, FILE_LIMITS, jsonErrorIn, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
-import { hasChallenge, hasStory } from "./fragment.ts";
+import { hasChallenge, hasStory } from "./body-kind.ts";
 import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
 import { textOf, unicodeTextOf } from "./text-of.ts";
 

@@ -1,14 +1,9 @@
-import { inflate } from "../link/inflate.ts";
 import type { Packed } from "./manifest.ts";
 
 /** The block that the page itself contains under this id. */
 export function inlineBlock(id: string): Packed | null {
   const element = document.getElementById(id);
   return element && { bytes: Number(element.dataset["bytes"]), base64: element.textContent };
-}
-
-export function unpackText({ bytes, base64 }: Packed): string {
-  return new TextDecoder().decode(inflate(bytesOf(base64), bytes).bytes);
 }
 
 export function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
