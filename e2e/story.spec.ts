@@ -46,19 +46,6 @@ test("a story plays before the engine has loaded, and a click on the leader wait
   expect(imported[0]).toMatch(/worker-program/);
 });
 
-// One lesson for each kind of stage.
-for (const id of ["first-election", "one-put", "lease", "setnx-lock", "zookeeper-lock", "log-replication", "watch"])
-  test(`the page of ${id} names every file that its first picture waits for`, async ({ page, request }) => {
-    const html = await (await request.get(`/story/${id}/`)).text();
-    const isNamed = ({ pathname, search }: URL) => html.includes(`="../..${pathname}${search}"`);
-    await page.route(
-      (url) => /\.(?:js|css)$/.test(url.pathname) && !isNamed(url),
-      () => undefined,
-    );
-    await page.goto(`/story/${id}/`, { waitUntil: "commit" });
-    await expect(page.locator("[aria-live]").first()).toContainText("Scene 1:");
-  });
-
 test("two clients claim the lock, an update is lost, fencing prevents that, and the lock survives the leader", {
   tag: "@quick",
 }, async ({ page }) => {

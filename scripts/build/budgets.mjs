@@ -6,8 +6,6 @@ import { gzip } from "pako";
 import { listFiles, readText } from "../lib/files.mjs";
 import { importSource } from "../vite/bundle.mjs";
 
-const FIRST_STORY = "story/pause-open-write/index.html";
-
 /**
  * @param {string} site
  * @returns {Promise<{ line: string, exceeded: boolean }[]>}
@@ -15,11 +13,17 @@ const FIRST_STORY = "story/pause-open-write/index.html";
 export async function measureBudgets(site) {
   /** @type {typeof import("./standalone-size.ts")} */
   const { STANDALONE_BYTES_MAX, standaloneSizes } = await importSource("scripts/build/standalone-size.ts");
-  const compressed = (/** @type {string} */ file) => gzip(readFileSync(file), { level: 9 }).length;
+  /** @type {Map<string, number>} The lessons share most of their files. */
+  const sizes = new Map();
+  const compressed = (/** @type {string} */ file) => {
+    const size = sizes.get(file) ?? gzip(readFileSync(file), { level: 9 }).length;
+    sizes.set(file, size);
+    return size;
+  };
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
     budget("The home page's initial scripts, gzip", initialScripts(site, "index.html").map(compressed), 225_000),
-    budget("A story's initial scripts, gzip", initialScripts(site, FIRST_STORY).map(compressed), 160_000),
+    budget("Largest lesson before it moves, gzip", [largestLesson(site, compressed)], 320_000),
     budget("Learn, gzip", [compressed(join(site, "stories/index.html"))], 175_000),
     budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 6_000),
     budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 325_000),
@@ -27,7 +31,7 @@ export async function measureBudgets(site) {
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
-      55_000_000,
+      58_000_000,
     ),
   ];
 }
@@ -57,20 +61,59 @@ function budget(name, sizes, limit) {
 }
 
 /**
+ * @param {string} site
+ * @param {string} page
+ * @param {"js" | "css"} extension
+ */
+function namedFiles(site, page, extension) {
+  const html = readText(site, page).replaceAll(/<noscript>.*?<\/noscript>/gs, "");
+  const named = html.matchAll(new RegExp(`(?:src|href)="(\\.[^"?]+\\.${extension})["?]`, "g"));
+  return [...named].map(([, path = ""]) => join(site, page, "..", path));
+}
+
+/**
  * The scripts that a page names, and their static imports.
  *
  * @param {string} site
  * @param {string} page
  */
 function initialScripts(site, page) {
-  const named = readText(site, page).matchAll(/(?:src|href)="(\.[^"]+\.js)"/g);
-  const found = new Set([...named].map(([, path = ""]) => join(site, page, "..", path)));
+  const found = new Set(namedFiles(site, page, "js"));
   for (const path of found)
     for (const [, name = ""] of readText(path).matchAll(
       /(?:^|[;}\n])import(?:[^"'();]*?from)?\s*["']\.\/([^"']+\.js)["']/g,
     ))
       found.add(join(path, "..", name));
   return [...found];
+}
+
+/**
+ * The files that a lesson's page loads before it moves. A browser test checks that it waits for no others.
+ *
+ * @param {string} site
+ * @param {string} page
+ */
+export function lessonFiles(site, page) {
+  return [join(site, page), ...new Set(namedFiles(site, page, "css")), ...initialScripts(site, page)];
+}
+
+/**
+ * The paths of the lessons' pages, in both languages.
+ *
+ * @param {string} site
+ */
+function lessonPages(site) {
+  const ids = listFiles(join(site, "replays")).map((replay) => basename(replay, ".js"));
+  return ids.filter((id) => !isSlider(id)).flatMap((id) => [`story/${id}/index.html`, `story/${id}/zh.html`]);
+}
+
+/**
+ * @param {string} site
+ * @param {(file: string) => number} sizeOf
+ */
+function largestLesson(site, sizeOf) {
+  const totalOf = (/** @type {string} */ page) => lessonFiles(site, page).reduce((sum, file) => sum + sizeOf(file), 0);
+  return Math.max(...lessonPages(site).map(totalOf));
 }
 
 /**

@@ -5,6 +5,7 @@ import { LAYER_VIEWS, replayQuery } from "../vite/story-data.mjs";
 
 /** A story's page shares this chunk with index.html, so the manifest has only its file's name. */
 const STORY_CHUNK = "_main-";
+const LESSON_WORDS = { en: [], "zh-CN": ["app/pages/story/chinese.ts"] };
 const HOME_ENGINE = "virtual:worker-program-etcd";
 
 /**
@@ -50,23 +51,28 @@ export async function withPreloads(index, manifest) {
 }
 
 /**
- * The replay and the stages that each lesson's first picture waits for. The page's own scripts contain the first
- * lesson's replay, and the drawing.
+ * The replay, the stages and the words that each lesson's first picture waits for. The page's own scripts contain the
+ * first lesson's replay, the drawing and the English words.
  *
  * @param {string} template
  * @param {import("vite").Manifest} manifest
  * @param {readonly import("./story-data.ts").BuiltReplay[]} replays
- * @returns {Promise<Map<string, string[]>>} URLs from the site's root, by story id
+ * @returns {Promise<Map<string, string[]>>} URLs from the site's root, by the path of the lesson's page
  */
 export async function lessonPreloads(template, manifest, replays) {
   /** @type {typeof import("../../app/views/story/layers.ts")} */
   const { allLayersOf } = await importSource("app/views/story/layers.ts");
+  /** @type {typeof import("../../app/shared/url/site.ts")} */
+  const { storyPath } = await importSource("app/shared/url/site.ts");
   const query = replayQuery();
   return new Map(
-    replays.map(({ story }, i) => {
+    replays.flatMap(({ story }, i) => {
       const replay = i === 0 ? [] : [`replays/${story.id}.js${query}`];
       const stages = allLayersOf(story).flatMap((layers) => (layers === "drawing" ? [] : LAYER_VIEWS[layers]));
-      return [story.id, [...replay, ...filesBeyond(template, manifest, stages)]];
+      return Object.entries(LESSON_WORDS).map(([lang, words]) => [
+        storyPath(story.id, lang),
+        [...replay, ...filesBeyond(template, manifest, [...stages, ...words])],
+      ]);
     }),
   );
 }

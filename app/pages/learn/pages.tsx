@@ -32,7 +32,7 @@ export interface SiteInput extends PageShell {
   readonly linkedScript: string;
   /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
   readonly url?: string | undefined;
-  /** The files that a lesson's page requests together with its scripts, by story id. */
+  /** The files that a lesson's page requests together with its scripts, by the page's path. */
   readonly preloads?: ReadonlyMap<string, readonly string[]> | undefined;
 }
 
@@ -120,10 +120,11 @@ export function storyFiles(outcomes: readonly RunOutcome[], site: SiteInput): Si
 /** Link previews run no script and request no language, so each language has its own page. */
 function pageOf(site: SiteInput, outcome: RunOutcome, strings: CatalogStrings): SiteFile {
   const named = tagsOf(outcome, strings, site.url);
+  const path = storyPath(outcome.id, strings.sandbox.lang);
   const page = isStory(outcome)
-    ? storyPage(site, outcome, named)
+    ? storyPage(site, outcome, named, path)
     : staticPage(site, ASSETS, { tags: named, content: body(<CasePage outcome={outcome} />, UP), root: UP });
-  return fileOf(storyPath(outcome.id, strings.sandbox.lang), page, strings);
+  return fileOf(path, page, strings);
 }
 
 function questionPageOf(site: SiteInput, question: Question, strings: CatalogStrings): SiteFile {
@@ -153,8 +154,8 @@ function preloadTag(file: string): string {
   return `<link ${kind} crossorigin href="${UP}${file}">`;
 }
 
-function storyPage({ index, preloads }: SiteInput, story: StoryOutcome, named: string): string {
-  const links = (preloads?.get(story.id) ?? []).map(preloadTag).join("");
+function storyPage({ index, preloads }: SiteInput, story: StoryOutcome, named: string, path: string): string {
+  const links = (preloads?.get(path) ?? []).map(preloadTag).join("");
   const changes: readonly (readonly [RegExp, string])[] = [
     [/<html/, `<html data-story="${story.id}"`],
     [/<title>[^<]*<\/title>/, named],

@@ -2,5 +2,5 @@ import type { Lang } from "../../i18n/lang.ts";
 
 /** Chinese is not among the first page's scripts. */
 export async function loadStoryLang(lang: Lang): Promise<unknown> {
-  return lang === "en" ? null : (await import("../../views/stage/words/messages.ts")).STORY_MESSAGES;
+  return lang === "en" ? null : (await import("./chinese.ts")).STORY_MESSAGES;
 }

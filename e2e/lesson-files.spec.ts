@@ -1,0 +1,24 @@
+/** A lesson's size budget is computed from the files that its page names, so the lesson must need no others. */
+import { join } from "node:path";
+import { lessonFiles } from "../scripts/build/budgets.mjs";
+import { FAST } from "./clock.ts";
+import { expect, test } from "./harness.ts";
+import { SITE } from "./site.ts";
+
+test.use({ frameClock: FAST });
+
+// One lesson for each kind of stage.
+const STAGES = ["first-election", "one-put", "lease", "setnx-lock", "zookeeper-lock", "log-replication", "watch"];
+
+for (const path of [...STAGES.map((id) => `story/${id}/index.html`), "story/whole-stack/zh.html"])
+  test(`${path} moves with only the files that it names, which its budget counts`, async ({ page }) => {
+    const counted = lessonFiles(SITE, path);
+    await page.route(
+      ({ pathname }) => !counted.includes(join(SITE, pathname)),
+      () => undefined,
+    );
+    await page.goto(`/${path}`, { waitUntil: "commit" });
+    await expect(page.locator("[aria-live]").first()).toContainText(/Scene 1:|第 1 步/);
+    const position = page.getByRole("slider").first();
+    await expect(position).not.toHaveValue(await position.inputValue());
+  });
