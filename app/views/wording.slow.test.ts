@@ -12,7 +12,7 @@ import { applyDelta, EMPTY_MIRROR, type Mirror } from "../shared/view/mirror.ts"
 import { accountFor, clusterOf } from "../shared/view/facts.ts";
 import { headline } from "./stage/headline/cluster-status.ts";
 import { lockHeadline } from "./stage/headline/lock-text.ts";
-import { fixFor } from "./live/lock/next-step.tsx";
+import { fixFor } from "./live/lock/closing-offer.ts";
 import { lockSummarySelector } from "./stage/headline/summary.ts";
 import { latestNote } from "./live/panels/note-line.tsx";
 import { noteLine } from "./stage/headline/note-text.ts";

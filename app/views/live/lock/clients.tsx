@@ -3,11 +3,11 @@ import { type Account, clientName, isIsolated, type LabView, type ProcessId } fr
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useLevel } from "../../../playback/live/use-level.ts";
-import { useView } from "../../../playback/live/use.ts";
+import { useRunState, useView } from "../../../playback/live/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
-import { ClientPosition } from "../debugger/client-position.tsx";
+import { useAfterStart } from "../after-start.tsx";
 import { useSelectedClient } from "../debugger/selection.ts";
-import { useQuestion } from "../debugger/use-clients.ts";
+import { useSession } from "../debugger/session-state.ts";
 import { ClientCard } from "../../stage/lock/client-card.tsx";
 import { tileStateOf } from "../../stage/lock/tile-state.ts";
 import { Tiles } from "../../stage/lock/tiles.tsx";
@@ -19,6 +19,8 @@ import { clientFault } from "./client-fault.ts";
 import css from "./clients.module.css";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import { Lease } from "./queue.tsx";
+
+const loadPositions = () => import("../debugger/client-position.tsx");
 
 interface CardProps {
   readonly lab: LabView;
@@ -37,7 +39,13 @@ export function Client({ lab, account, row, terms, isNamed, isStacked }: CardPro
   const { id, liveness } = row.client;
   const name = clientName(id);
   const level = useLevel<HTMLDivElement>(row.holds ? row.place : null);
-  const card = cardModel(language, lab, account, row, useQuestion(row.client));
+  const listed = useAfterStart(loadPositions);
+  const session = useSession();
+  const hit = useRunState((state) => state.breakpointHit);
+  // During playback a running client passes its comparisons too quickly to show them.
+  const isMoving = useRunState((state) => state.playing) && liveness === "running";
+  const question = isMoving || listed === undefined ? null : listed.openQuestion(row.client, session, hit);
+  const card = cardModel(language, lab, account, row, question);
   const isPartitioned = useView(({ memberIds, cuts }) => isIsolated(id, memberIds, cuts));
   const latest = clientFault(account, id, language);
   const isRecent = useView((view) => latest !== null && view.at < latest.until);
@@ -56,7 +64,7 @@ export function Client({ lab, account, row, terms, isNamed, isStacked }: CardPro
     <p className={css["position"]}>
       {hasLock(lab) && card.isTrue !== undefined && <Glyph name="lock" />}
       <span data-fault={fault === null ? undefined : ""}>
-        {trouble ? <b>{trouble}</b> : <ClientPosition id={id} />}
+        {trouble ? <b>{trouble}</b> : listed && <listed.ClientPosition id={id} />}
       </span>
     </p>
   );
