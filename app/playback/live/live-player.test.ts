@@ -964,6 +964,37 @@ describe("a run that opens at a recorded moment", () => {
     expect([read().actionTimes, player.latestRequest]).toEqual([[77, 77, 77, 77], 1]);
   });
 
+  describe("with a recorded answer", () => {
+    const crash = { type: "crash", process: n1() } as const;
+
+    async function answering() {
+      const page = temporary();
+      const [update, crashed] = [await new Scripted().seek("", 77), await new Scripted().seek("", 78)];
+      const answer = { command: crash, commands: [{ n: 0, at: 77, command: crash }], update: crashed };
+      const opened = page.player.openAt({ spec: LAB_SPEC, speed: 1, commands: [], update, answer } as never);
+      return { ...page, opened };
+    }
+
+    it("shows that at once, and does not send its command", async () => {
+      const { player, coordinator, opened, read } = await answering();
+      void player.dispatch(crash);
+      expect(read()).toMatchObject({ view: { at: 78 }, isEdited: true, actionTimes: [78] });
+      await opened;
+      expect(coordinator.asked).toEqual(["open temporary.1"]);
+    });
+
+    it.each([
+      ["another command", (player: LivePlayer) => player.dispatch(HEAL)],
+      ["a step", (player: LivePlayer) => player.step("event")],
+    ])("sends the command if %s waits before it", async (_, act) => {
+      const { player, coordinator, opened, read } = await answering();
+      const done = Promise.all([act(player), player.dispatch(crash), opened]);
+      expect(read().view.at).toBe(77);
+      await done;
+      expect(coordinator.asked.at(-1)).toBe("dispatch");
+    });
+  });
+
   it("keeps the home page's engine for another etcd lab, but not for diagrams", async () => {
     const { player, bundles, opened } = await opening();
     await opened;
