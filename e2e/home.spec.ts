@@ -1,6 +1,6 @@
 /** The home page: a recorded first picture, which the live engine continues. */
 import type { Page } from "@playwright/test";
-import { leader, member, virtualTime } from "./cluster.ts";
+import { member, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { atEachSize, expectCleanLayout } from "./layout/check.ts";
 import { expectSeen, visibleWords } from "./layout/seen.ts";
@@ -18,19 +18,22 @@ async function openWithoutEngine(page: Page) {
   const late = new Promise<void>((resolve) => (arrive = resolve));
   await page.route(ENGINE, (route) => late.then(() => route.continue()));
   await page.goto("/", { waitUntil: "commit" });
+  await expect(member(page, "n1")).toBeVisible();
   await expect(page.getByText("Starting…")).toBeVisible();
   await expect(headline(page)).toContainText("A holds the lock.");
   return arrive;
 }
 
-test("an early click is acknowledged, takes effect once, and is answered and announced", async ({ page }) => {
+test("a crash before the engine shows at once, takes effect once, and is answered and announced", async ({ page }) => {
   const engines: string[] = [];
   page.on("request", (request) => ENGINE.test(request.url()) && engines.push(request.url()));
   const arrive = await openWithoutEngine(page);
   await expect(headline(page)).toHaveAttribute("aria-live", "off");
   await button(page, "Crash the leader").click();
-  await expect(button(page, "Crash the leader")).toHaveAttribute("aria-busy", "true");
-  await leader(page).click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await expect(headline(page)).toContainText("The cluster has no leader.");
+  await expect(page.getByText("Simulation starting…")).toBeVisible();
+  await page.keyboard.press("l");
   arrive();
   await expect(headline(page)).toContainText(/is elected for term 2\. A still holds the lock/);
   await expect(headline(page)).toHaveAttribute("aria-live", "polite");
@@ -39,25 +42,6 @@ test("an early click is acknowledged, takes effect once, and is answered and ann
   await page.reload();
   await page.locator("[data-fault]", { hasText: "Restart n1" }).click();
   await expect(member(page, "n1")).toHaveAccessibleName(/follower/);
-});
-
-test("the picture comes with the HTML, where the live one will be, and keeps a click", async ({ page }) => {
-  let arrive = (): void => undefined;
-  const late = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route(/assets\/.*\.js/, (route) => late.then(() => route.continue()));
-  await page.goto("/", { waitUntil: "commit" });
-  await expect(page.getByText("A holds the lock.")).toBeVisible();
-  const disc = page.locator("[data-crashes=n1] > rect").first();
-  const still = (await disc.boundingBox())!;
-  await expect(disc).toHaveCSS("outline-style", "none");
-  await disc.click();
-  await expect(disc).toHaveCSS("outline-style", "dashed");
-  arrive();
-  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
-  const live = (await member(page, "n1").boundingBox())!;
-  const across = live.x + live.width / 2 - (still.x + still.width / 2);
-  const down = live.y + live.height / 2 - (still.y + still.height / 2);
-  expect(Math.hypot(across, down)).toBeLessThan(10);
 });
 
 test("Space pauses after a click on a fault's button, but presses a button that the keyboard has reached", async ({
@@ -146,7 +130,6 @@ test("only the root without a route's parameters is the home page, and no other 
   await page.addInitScript(() => {
     const look = () => {
       if (document.querySelector("[data-sandbox=picture] [data-belief]")) Reflect.set(globalThis, "sawStack", true);
-      if (document.querySelector("#root .still")) Reflect.set(globalThis, "sawStill", true);
     };
     new MutationObserver(look).observe(document, { childList: true, subtree: true });
   });
@@ -159,7 +142,6 @@ test("only the root without a route's parameters is the home page, and no other 
     await page.goto(`/?${query}`);
     await expect(page.getByText(text).first()).toBeAttached();
     expect(await page.evaluate(() => "sawStack" in globalThis), query).toBe(text === INTRODUCTION);
-    expect(await page.evaluate(() => "sawStill" in globalThis), query).toBe(false);
     expect(new URL(page.url()).search).toBe(`?${query}`);
   }
 });

@@ -14,7 +14,7 @@ async function openWithoutEngine(page: Page, query: string) {
     await route.continue();
   });
   await page.goto(`/?sandbox=${query}`, { waitUntil: "commit" });
-  await expect(page.getByText("Starting…")).toBeVisible();
+  await expect(page.locator("#root:not(:has(.still))").getByText("Starting…")).toBeVisible();
   return { arrive, engines };
 }
 
@@ -55,6 +55,48 @@ test("Locks keeps an early click", async ({ page }) => {
   arrive();
   await expect(page.getByRole("button", { name: "Resume A", exact: true })).toBeVisible();
   expect(engines).toEqual(["etcd"]);
+});
+
+/** What the first motion needs: the engine, the code that starts it, and the tokens with their imports. */
+const WITH_ENGINE =
+  /\/(?:_virtual_worker-program|connect-program|comlink|overlay|tokens?|messages|guide-button|guided-offer)-/;
+
+for (const query of [
+  "",
+  "lang=zh",
+  "theme=dark",
+  "sandbox=raft&lang=zh",
+  "sandbox=etcd&stack",
+  "sandbox=etcd",
+  "sandbox=locks&lang=zh",
+])
+  test(`nothing is requested beside the engine of ?${query}`, async ({ page }) => {
+    const requested: string[] = [];
+    page.on("request", (request) => requested.push(request.url()));
+    await page.route(/worker-program/, () => undefined);
+    await page.goto(`/?${query}`, { waitUntil: "commit" });
+    await expect(page.locator("#root:not(:has(.still))").getByText(/starting…|正在启动…/)).toBeVisible();
+    // Requests are reported in order, so this one follows all that the first render has made.
+    await page.evaluate(() => document.head.append(Object.assign(new Image(), { src: "icon.svg?last" })));
+    await expect.poll(() => requested.at(-1)).toMatch(/\?last$/);
+    const scripts = requested.filter((url) => /\/assets\/.*\.js$/.test(url));
+    const engine = scripts.findIndex((url) => url.includes("worker-program"));
+    expect(engine).toBeGreaterThan(0);
+    expect(scripts.slice(engine).filter((url) => !WITH_ENGINE.test(url))).toEqual([]);
+    expect(scripts.filter((url) => /\/(?:en|zh|listings|all-cases|picker)-/.test(url))).toEqual([]);
+  });
+
+test("Locks shows its listing and its menu after the start, and its drawing stays in place on a phone", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 740 });
+  const { arrive } = await openWithoutEngine(page, "locks");
+  const queue = page.getByText("Lock queue", { exact: true });
+  const before = await queue.boundingBox();
+  arrive();
+  await expect(page.getByRole("button", { name: /^Lock etcd · Fair lock/ })).toBeVisible();
+  await expect(page.locator("[data-panel=code]")).toContainText("lease = grant(ttl)");
+  expect(await queue.boundingBox()).toEqual(before);
 });
 
 test("a run without a recorded moment says only that it is loading", async ({ page }) => {

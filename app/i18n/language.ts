@@ -20,6 +20,13 @@ export async function loadLang(lang: Lang): Promise<void> {
   for (const listener of listeners) listener();
 }
 
+/** Gives a page the few words that it needs at once, so that it need not wait for the whole dictionary. */
+export function addFirstWords(lang: Lang, words: Partial<Dictionary>): void {
+  if (complete.has(lang)) return;
+  dictionaries.set(lang, words);
+  languages.delete(lang);
+}
+
 export function onLoaded(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);

@@ -1,4 +1,7 @@
 /** What the page's build records: the stories, and the moment at which the home page and each sandbox open. */
+import { enFirst } from "../../app/i18n/en-first.ts";
+import { en } from "../../app/i18n/en.ts";
+import { zh } from "../../app/i18n/zh.ts";
 import type { FirstName } from "../../app/pages/home/first/route.ts";
 import type { Opening } from "../../app/playback/live/opening.ts";
 import { loadStory, storyNamed } from "../../app/playback/live/stories.ts";
@@ -9,11 +12,10 @@ import {
   SUBJECT_SPEEDS,
 } from "../../app/playback/live/subjects.ts";
 import type { Speed } from "../../app/shared/speed.ts";
-import { inMicros, type Micros, present } from "../../engine/index.ts";
+import { inMicros, type Micros, present, type RunUpdate } from "../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { createCoordinator } from "../../engine/worker/coordinator.ts";
 
-export { stillTemplate } from "../../app/pages/home/still/draw.tsx";
 export { storiesWith } from "./story-data.ts";
 
 type Start = Omit<Opening, "commands" | "update"> & { readonly at: Micros };
@@ -36,6 +38,28 @@ const STARTS: Readonly<Record<FirstName | "home", Start>> = {
   locks: startOfStory(FIRST_LOCK_STORY, 1, BEFORE_THIRD_PUT),
 };
 
+/** A key that is missing here makes an opening load the whole dictionary, which delays its engine. */
+const FIRST_KEYS: readonly string[] = [
+  ...Object.keys(enFirst),
+  "transport.step.lock",
+  "transport.step.client",
+  "flight.request",
+  "flight.response",
+  "labstory.lock-queue",
+  "labstory.three-clients-counter",
+  "lock.name.etcd-fair",
+  "lock.ordered.etcd-fair",
+  "lab.fence.off",
+  "lab.fence.writes",
+  "lab.fence.reads",
+];
+
+function firstWordsOf(dictionary: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  return Object.fromEntries(FIRST_KEYS.map((key) => [key, present(dictionary[key], `the text of ${key}`)]));
+}
+
+export const FIRST_WORDS = { en: firstWordsOf(en), "zh-CN": firstWordsOf(zh) };
+
 export async function openingOf(name: string): Promise<Opening> {
   const { at: opensAt, ...start } = present(new Map(Object.entries(STARTS)).get(name), `the opening ${name}`);
   const engine = createCoordinator(ALL_SYSTEMS, null);
@@ -46,6 +70,14 @@ export async function openingOf(name: string): Promise<Opening> {
     const { n, at } = (await engine.advance(name, opensAt, Number.POSITIVE_INFINITY)).delta;
     update = await engine.open(name, start.spec, commands, { n, at });
   }
-  // The build has no workers, which says nothing about the browser.
-  return { ...start, commands, update: { ...update, workers: true } };
+  const opening = { ...start, commands, update: withWorkers(update) };
+  if (name !== "home") return opening;
+  const command = { type: "crash", process: present(update.delta.status?.leader, "a leader") } as const;
+  const { n, at } = (await engine.dispatch(name, command, start.loadedStory?.plot)).update.delta;
+  const recording = await engine.recording(name);
+  const crashed = await engine.open(name, start.spec, recording.commands, { n, at });
+  return { ...opening, answer: { command, commands: recording.commands, update: withWorkers(crashed) } };
 }
+
+/** The build has no workers, which says nothing about the browser. */
+const withWorkers = (update: RunUpdate): RunUpdate => ({ ...update, workers: true });

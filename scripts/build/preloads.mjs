@@ -1,53 +1,55 @@
 /** A page would ask for the files of its route or its lesson only after its own have run. So its head names them. */
-import { importSource } from "../vite/bundle.mjs";
+import { digest } from "../lib/files.mjs";
+import { bundleScript, importSource } from "../vite/bundle.mjs";
 import { withScriptBefore } from "../vite/policy.mjs";
 import { LAYER_VIEWS, replayQuery } from "../vite/story-data.mjs";
+import { hashSources } from "./sources.mjs";
 
 /** A story's page shares this chunk with index.html, so the manifest has only its file's name. */
 const STORY_CHUNK = "_main-";
 const LESSON_WORDS = { en: [], "zh-CN": ["app/pages/story/chinese.ts"] };
-const HOME_ENGINE = "virtual:worker-program-etcd";
+/** The worker of each opening. */
+const WORKERS = {
+  home: "program-etcd",
+  locks: "program-etcd",
+  raft: "program",
+  etcd: "program-etcd-console",
+  "etcd-stack": "program-etcd-console",
+};
+const CONNECTOR = "_connect-program-";
+const TOKENS = "app/views/live/stack/picture/overlay.tsx";
+const SHEET_TAG = /<link rel="stylesheet"[^>]*>/g;
+const PRELOAD_TAG = /\s*<link rel="modulepreload"[^>]*href="([^"]+)">/g;
 
 /**
- * The network would be idle while the home page's scripts run, but an earlier request for the engine would delay them.
- * So the engine is requested when only one script is left. The build copies this function's source into the page.
- *
- * @param {string} href
- */
-function preloadEngine(href) {
-  const scripts = document.querySelectorAll("link[rel=modulepreload]");
-  let left = scripts.length;
-  const onLoad = () => {
-    left -= 1;
-    if (left !== 1) return;
-    document.head.append(
-      Object.assign(document.createElement("link"), { rel: "modulepreload", crossOrigin: "", href }),
-    );
-  };
-  for (const script of scripts) script.addEventListener("load", onLoad);
-}
-
-/**
- * Adds a script that asks for the route's files at once. It follows the page's own scripts, which are the largest.
+ * Hands the requests for scripts to `app/pages/home/head.ts`, and tells it the files of each route.
  *
  * @param {string} index
  * @param {import("vite").Manifest} manifest
+ * @returns {Promise<{ html: string, data: import("../../app/pages/home/head.ts").HeadData }>}
  */
 export async function withPreloads(index, manifest) {
-  /** @type {typeof import("../../app/pages/home/first/route.ts")} */
-  const { FIRST_NAMES, sandboxRoute } = await importSource("app/pages/home/first/route.ts");
-  const filesOf = (/** @type {string} */ module) => filesBeyond(index, manifest, [module]).join(" ");
-  const sandboxes = FIRST_NAMES.map((name) => [name, filesOf(`app/pages/home/first/${name}.ts`)]);
-  const files = JSON.stringify({ story: filesOf(STORY_CHUNK), ...Object.fromEntries(sandboxes) });
-  const route = `(query=>query.has("story")?"story":(${String(sandboxRoute)})(query))(new URLSearchParams(location.search))`;
-  const link = '{...(file.endsWith(".css")?{rel:"preload",as:"style"}:{rel:"modulepreload"}),crossOrigin:"",href:file}';
-  const engine = Object.entries(manifest).find(([key]) => key.endsWith(HOME_ENGINE))?.[1].file;
-  if (engine === undefined) throw new Error(`The build has no chunk for ${HOME_ENGINE}.`);
-  const script =
-    `if(location.search+location.hash==="")(${String(preloadEngine)})("${engine}");` +
-    `for(const file of ${files}[${route}]?.split(" ")??[])` +
-    `document.head.append(Object.assign(document.createElement("link"),${link}))`;
-  return withScriptBefore(index, script, '<link rel="stylesheet"');
+  /** @type {typeof import("./stills/format.ts")} */
+  const { isStillName, windowsToDraw } = await importSource("scripts/build/stills/format.ts");
+  const version = digest(JSON.stringify([manifest, hashSources(["app/pages/home", "scripts/build"])])).slice(0, 8);
+  const openings = Object.entries(WORKERS).map(([name, worker]) => {
+    const files = name === "home" ? [] : filesBeyond(index, manifest, [`app/pages/home/first/${name}.ts`]);
+    const program = Object.keys(manifest).find((key) => key.endsWith(`virtual:worker-${worker}`)) ?? worker;
+    const needs = [program, CONNECTOR, ...(isStillName(name) ? [TOKENS] : [])];
+    const engine = filesBeyond(index + files.join(), manifest, needs);
+    const stills = isStillName(name) ? { version, name, windows: windowsToDraw(name) } : undefined;
+    return [name, { files, engine, stills }];
+  });
+  const data = {
+    scripts: [...index.matchAll(PRELOAD_TAG)].map(([, href = ""]) => href),
+    routes: { ...Object.fromEntries(openings), story: { files: filesBeyond(index, manifest, [STORY_CHUNK]) } },
+  };
+  const sheet = '<link rel="stylesheet"';
+  const table = `<script type="application/json" id="files">${JSON.stringify(data)}</script>`;
+  // A script that follows a style sheet would wait for it, so the sheets come last and are only requested before.
+  const early = [...index.matchAll(SHEET_TAG)].map(([tag]) => tag.replace('"stylesheet"', '"preload" as="style"'));
+  const bare = index.replaceAll(PRELOAD_TAG, "").replace(sheet, () => early.join("") + table + sheet);
+  return { html: withScriptBefore(bare, await bundleScript("app/pages/home/head.ts"), sheet), data };
 }
 
 /**
@@ -85,7 +87,11 @@ export async function lessonPreloads(template, manifest, replays) {
  * @param {readonly string[]} modules the manifest's keys, or their beginnings
  */
 function filesBeyond(page, manifest, modules) {
-  const keys = new Set(modules.map((module) => Object.keys(manifest).find((key) => key.startsWith(module)) ?? module));
+  const keys = new Set(
+    modules.map((module) =>
+      module in manifest ? module : (Object.keys(manifest).find((key) => key.startsWith(module)) ?? module),
+    ),
+  );
   for (const key of keys) for (const imported of manifest[key]?.imports ?? []) keys.add(imported);
   const needed = [...keys].flatMap((key) => {
     const chunk = manifest[key];

@@ -12,6 +12,11 @@ const MESSAGES = defineMessages({
 
 type Load<Props> = () => Promise<{ readonly default: ComponentType<Props> }>;
 
+export interface Preloadable {
+  /** Once this has resolved, the panel is complete in its first render. */
+  readonly preload: () => Promise<void>;
+}
+
 /** What a lazy panel shows until it has loaded. It does not apply to the panels inside that one. */
 export const WhileLoading = createContext<ReactNode>(null);
 
@@ -25,7 +30,7 @@ export function lazyPanel<Props extends object>(load: Load<Props>): ComponentTyp
 }
 
 /** The same for a part of a sandbox's first picture, whose first words are not in the dictionary. */
-export function firstPanel<Props extends object>(load: Load<Props>): ComponentType<Props> {
+export function firstPanel<Props extends object>(load: Load<Props>): ComponentType<Props> & Preloadable {
   const usePanel = create<{ readonly Panel: ComponentType<Props> | null }>(() => ({ Panel: null }));
   let loading: Promise<void> | undefined;
   const loadOnce = async (): Promise<void> => {
@@ -36,16 +41,18 @@ export function firstPanel<Props extends object>(load: Load<Props>): ComponentTy
       usePanel.setState({ Panel: (props: Props) => <LoadFailed load={load} props={props} /> });
     }
   };
-  return function LazyPanel(props: Props) {
+  const preload = (): Promise<void> => (loading ??= loadOnce());
+  function LazyPanel(props: Props) {
     const { Panel } = usePanel();
     const placeholder = use(WhileLoading);
-    useLayoutEffect(() => void (loading ??= loadOnce()), []);
+    useLayoutEffect(() => void preload(), []);
     return (
       <WhileLoading value={null}>
         <ErrorBoundary>{Panel === null ? placeholder : <Panel {...props} />}</ErrorBoundary>
       </WhileLoading>
     );
-  };
+  }
+  return Object.assign(LazyPanel, { preload });
 }
 
 function LoadFailed<Props extends object>({ load, props }: { readonly load: Load<Props>; readonly props: Props }) {

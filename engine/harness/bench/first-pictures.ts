@@ -1,4 +1,7 @@
-/** Benchmarks each link of the header on slow 4G: when its picture appears, and when a first click has taken effect. */
+/**
+ * Benchmarks each link of the header on slow 4G: when its picture appears, when a first click has taken effect, and when
+ * its simulation starts.
+ */
 import { present } from "../../base/assert.ts";
 import { type Measurement, median, spread } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
@@ -8,25 +11,42 @@ import { SLOW_4G } from "./story.ts";
 interface Landing {
   /** Finds the link in the header. */
   readonly link: string;
+  /** Is added to that link's URL. */
+  readonly query?: string;
   readonly picture: string;
+  /** Is there once the page's simulation has started. */
+  readonly motion?: string;
   /** It is clicked as soon as it is there. */
   readonly click?: { readonly target: string; readonly effect: string };
 }
 
 const crash = (target: string): NonNullable<Landing["click"]> => ({ target, effect: "[data-look=down]" });
 
+/** The bar says that the simulation is starting until it has started. */
+const STARTED = "#root:has([data-member], [data-belief]) [data-control] section:has(output):not(:has([role=status]))";
+
+const HOME = {
+  link: ".brand",
+  picture: ".still, [data-look=leader]",
+  motion: STARTED,
+  click: crash("[data-member][data-look=leader], button[data-crashes]"),
+};
+
 export const LANDINGS = {
-  home: { link: ".brand", picture: ".still, [data-look=leader]", click: crash("[data-member][data-look=leader]") },
+  home: HOME,
+  chinese: { ...HOME, query: "?lang=zh-CN" },
   learn: { link: "[href*=stories]", picture: "#own-program" },
-  raft: { link: "[href*=raft]", picture: "[data-member]", click: crash("[data-member]") },
+  raft: { link: "[href*=raft]", picture: ".still, [data-member]", motion: STARTED, click: crash("[data-member]") },
   etcd: {
     link: "[href*=etcd]",
-    picture: "#console-line",
+    picture: ".still, #console-line",
+    motion: STARTED,
     click: { target: "[data-picture] [data-member], [data-sandbox=etcd] [data-member]", effect: "[data-look=down]" },
   },
   locks: {
     link: "[href*=locks]",
     picture: "[data-belief]",
+    motion: STARTED,
     click: { target: "[aria-label='Pause A']", effect: "[aria-label='Resume A']" },
   },
   docs: { link: "[href*=docs]", picture: "main h1" },
@@ -35,10 +55,10 @@ export const LANDINGS = {
 const VISITS = 3;
 
 /** Milliseconds from navigation. */
-type Times = Record<"picture" | "click", number>;
+export type Times = Record<"picture" | "click" | "motion", number>;
 
 /** Runs in the page. A time is that of the frame after the one in which the element appears. */
-function watch({ picture, click }: Landing): void {
+function watch({ picture, motion, click }: Landing): void {
   const shown = (selector: string): Promise<Element> =>
     new Promise((resolve) => {
       const look = (): void => {
@@ -53,8 +73,9 @@ function watch({ picture, click }: Landing): void {
     await shown(click.effect);
     return performance.now();
   };
-  void Promise.all([shown(picture).then(() => performance.now()), answered()]).then(([first, second]) =>
-    Object.assign(globalThis, { seen: { picture: first, click: second } }),
+  const timeOf = (selector: string): Promise<number> => shown(selector).then(() => performance.now());
+  void Promise.all([timeOf(picture), answered(), timeOf(motion ?? picture)]).then(([first, second, third]) =>
+    Object.assign(globalThis, { seen: { picture: first, click: second, motion: third } }),
   );
 }
 
@@ -68,7 +89,7 @@ async function urlOf({ site, newPage }: BrowserFixture, link: string): Promise<s
 }
 
 export async function land(fixture: BrowserFixture, landing: Landing): Promise<Record<keyof Times, Measurement>> {
-  const url = await urlOf(fixture, landing.link);
+  const url = (await urlOf(fixture, landing.link)) + (landing.query ?? "");
   const visits: Times[] = [];
   for (let i = 0; i < VISITS; i += 1) {
     const { page, cdp, context } = await fixture.newPage();
@@ -84,5 +105,5 @@ export async function land(fixture: BrowserFixture, landing: Landing): Promise<R
     const times = visits.map((one) => one[what]);
     return { value: median(times), note: `from navigation, on slow 4G; cold cache, ${spread(times)}` };
   };
-  return { picture: measured("picture"), click: measured("click") };
+  return { picture: measured("picture"), click: measured("click"), motion: measured("motion") };
 }

@@ -17,7 +17,7 @@ import {
 import { article } from "./embed.ts";
 import { recordingOf } from "./engine.ts";
 import { measureFirstMistake, measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
-import { land, LANDINGS } from "./first-pictures.ts";
+import { land, LANDINGS, type Times } from "./first-pictures.ts";
 import { linkTo } from "./link.ts";
 import { measureCatalogue } from "./list.ts";
 import { markClass } from "./marking.ts";
@@ -47,21 +47,30 @@ function frameTime(name: string, measure: Measure): Benchmark {
   return atMost(name, 16.8, "ms, p95", measure);
 }
 
-/** The most that a first picture may take, as a part of its time at `b99a8e8b`. */
-const PICTURE_BUDGETS = { home: 0.4, learn: 1.1, raft: 0.8, etcd: 0.4, locks: 0.4, docs: 1.1 };
+/** The most that each time may take, as a part of its time at `4f1027d2`. */
+const LANDING_BUDGETS: Record<keyof typeof LANDINGS, Partial<Times>> = {
+  home: { picture: 1.1, click: 0.25, motion: 0.9 },
+  chinese: { picture: 0.35, click: 0.25, motion: 0.9 },
+  learn: { picture: 1.1 },
+  raft: { picture: 0.35, click: 1.1 },
+  etcd: { picture: 0.35, click: 1.1 },
+  locks: { picture: 1.1, click: 1.1, motion: 0.9 },
+  docs: { picture: 1.1 },
+};
 
 function headerBenchmarks(): Benchmark[] {
   return (Object.keys(LANDINGS) as (keyof typeof LANDINGS)[]).flatMap((name) => {
     const landing = shared(inPage((fixture) => land(fixture, LANDINGS[name])));
-    const timed = (what: "picture" | "click", limit: number): Benchmark => ({
-      name: `header-${name}-${what}`,
-      unit: "ms",
-      better: "lower",
-      budget: timesCommit("b99a8e8b", limit),
-      requires: "home-picture",
-      measure: async (trial) => (await landing(trial))[what],
-    });
-    return [timed("picture", PICTURE_BUDGETS[name]), ...("click" in LANDINGS[name] ? [timed("click", 1.15)] : [])];
+    return (Object.entries(LANDING_BUDGETS[name]) as [keyof Times, number][]).map(
+      ([what, limit]): Benchmark => ({
+        name: `header-${name}-${what}`,
+        unit: "ms",
+        better: "lower",
+        budget: timesCommit("4f1027d2", limit),
+        requires: "home-picture",
+        measure: async (trial) => (await landing(trial))[what],
+      }),
+    );
   });
 }
 

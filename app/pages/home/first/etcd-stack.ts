@@ -2,5 +2,9 @@
 import opening from "virtual:stories/opening/etcd-stack";
 import "../../sandbox/etcd-page.tsx";
 import "../../../views/live/stack/etcd/terminals/stack.tsx";
+import { TerminalStack } from "../../../views/live/stack/layers.tsx";
+import { EtcdPage } from "../../sandbox/start.tsx";
+
+export const PANELS = [EtcdPage, TerminalStack];
 
 export default opening;

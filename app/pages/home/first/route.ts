@@ -5,10 +5,7 @@ export const FIRST_NAMES = ["raft", "etcd", "etcd-stack", "locks"] as const;
 
 export type FirstName = (typeof FIRST_NAMES)[number];
 
-/**
- * The sandbox whose first picture a query needs. The build copies this function's source into the head of index.html,
- * which requests that picture's files. So it must use nothing outside itself.
- */
+/** The sandbox whose first picture a query needs. */
 export function sandboxRoute(query: Params): FirstName | undefined {
   const sandbox = query.get("sandbox");
   if (sandbox === "etcd") return [null, "0", "false"].includes(query.get("stack")) ? "etcd" : "etcd-stack";

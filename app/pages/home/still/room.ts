@@ -6,18 +6,31 @@ const HEADER = { wide: 52, narrow: 44 };
 const NARROW_BELOW = 896;
 const ROOMY_PADDING = 12;
 
+/** The large screens of `frame.module.css`, on which the page has a larger root font. */
+const LARGE = { width: 1_696, height: 896, zoom: 1.25 };
+
+/** The size of a window in the page's own pixels, in which all other sizes here are given. */
+export function zoomed(window: Room): Room {
+  const { width, height } = window;
+  const isLarge = width >= LARGE.width && height >= LARGE.height;
+  return isLarge ? { width: Math.round(width / LARGE.zoom), height: Math.round(height / LARGE.zoom) } : window;
+}
+
 interface Place {
+  readonly isNarrow: boolean;
   readonly measures: Measures;
-  /** The space above the headline. */
-  readonly padding: number;
+  /** All that is under the header. */
+  readonly frame: Room;
   readonly room: Room;
 }
 
-/** Where the live picture will stand in a window of this size. Sizes are in pixels at a root font of 16 px. */
+/** Where the live picture will stand in a window of this size. */
 export function placeIn({ width, height }: Room): Place {
-  const main = height - (width < NARROW_BELOW ? HEADER.narrow : HEADER.wide);
-  const measures = measuresFor({ width, height: main });
+  const isNarrow = width < NARROW_BELOW;
+  const frame = { width, height: height - (isNarrow ? HEADER.narrow : HEADER.wide) };
+  const measures = measuresFor(frame);
   const { kind, margin, head, bar } = measures;
   const padding = kind === "roomy" ? ROOMY_PADDING : 0;
-  return { measures, padding, room: { width: width - 2 * margin, height: main - padding - head - bar - CLEARANCE } };
+  const room = { width: width - 2 * margin, height: frame.height - padding - head - bar - CLEARANCE };
+  return { isNarrow, measures, frame, room };
 }

@@ -1,51 +1,38 @@
-/** Runs inside index.html, before any other script has arrived. It shows the drawing that is nearest to the live picture. */
-import { present } from "../../../../engine/index.ts";
-import { currentLang } from "../../../i18n/store.ts";
-import { termHue } from "../../../shared/draw/term-hue.ts";
-import { currentTheme } from "../../../shared/ui/theme.ts";
-import { isHomeUrl } from "../../../shared/url/site.ts";
-import { layoutOf, type Room } from "../../../views/stage/stack/picture/layout.ts";
-import { placeIn } from "./room.ts";
+/** Puts a still on the page, and keeps the user's clicks until the live page replaces it. */
+import { withAppearance } from "../../../shared/url/location.ts";
+import { findControl, noteClick, readUsage } from "./controls.ts";
 
-/** A drawing that had to be stretched by more than this would be seen to jump. */
-const STRETCH_MAX = 1.2;
-const COUNTS = { members: 3, clients: 3, keys: 3 };
-
-function stretchOf({ viewBox: { baseVal } }: SVGSVGElement, { width, height }: Room): number {
-  const across = width / baseVal.width;
-  const down = height / baseVal.height;
-  return Math.max(across, down, 1) / Math.min(across, down, 1);
+/** @param crashed the same page after the leader's crash, if the opening has that recorded */
+export function showStill(root: HTMLElement, opening: string, crashed: string | undefined): void {
+  // A screen reader announces a change only in an element that was there before.
+  const news = Object.assign(document.createElement("p"), { className: "sr-only", role: "status" });
+  root.replaceChildren(document.createElement("div"), news);
+  const onClick = (event: MouseEvent): void => {
+    const control = (event.target as Element).closest<HTMLElement>("button, summary");
+    if (control === null) return;
+    event.preventDefault();
+    // The second half of a double click would hit whatever the first has brought up.
+    if (event.detail > 1 || control.matches("[aria-disabled=true], [aria-busy=true]")) return;
+    const isFirst = readUsage(root).clicked.length === 0;
+    noteClick(root, control);
+    if (isFirst && crashed !== undefined && "crashes" in control.dataset) draw(root, crashed, onClick);
+    else control.setAttribute("aria-busy", "true");
+    news.textContent = [...root.querySelectorAll("[data-news]")].map(({ textContent }) => textContent).join(" ");
+  };
+  draw(root, opening, onClick);
 }
 
-function showStill(root: HTMLElement, template: HTMLTemplateElement): void {
-  currentTheme();
-  document.documentElement.dataset["view"] = "sandbox";
-  const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-  const { measures, padding, room } = placeIn({ width: innerWidth / scale, height: innerHeight / scale });
-  const layout = layoutOf(room, COUNTS);
-  const still = present(template.content.querySelector("div"), "the still");
-  const drawings = [...still.querySelectorAll<SVGSVGElement>("[data-columns]")];
-  const fitting = drawings
-    .filter((drawing) => stretchOf(drawing, layout) <= STRETCH_MAX)
-    .sort((a, b) => stretchOf(a, layout) - stretchOf(b, layout));
-  const nearest = fitting.find(({ dataset }) => Number(dataset["columns"]) === layout.log.columns) ?? fitting[0];
-  if (nearest === undefined) return;
-  for (const drawing of drawings) if (drawing !== nearest) drawing.remove();
-  const { margin, head, title, bar } = measures;
-  for (const [name, size] of Object.entries({ margin, head, title, bar, padding, height: layout.height }))
-    still.style.setProperty(`--${name}`, `${size / 16}rem`);
-  still.style.setProperty("--term-hue", String(termHue(1)));
-  const members = nearest.querySelectorAll<SVGElement>("[data-crashes]");
-  for (const member of members)
-    member.addEventListener("click", () => {
-      root.dataset["clicked"] = member.dataset["crashes"];
-      for (const other of members) other.setAttribute("aria-busy", String(other === member));
-    });
-  root.replaceChildren(still);
+function draw(root: HTMLElement, markup: string, onClick: (event: MouseEvent) => void): void {
+  const { focused } = readUsage(root);
+  const template = document.createElement("template");
+  // The page's policy forbids style attributes in markup, but lets a script set them.
+  template.innerHTML = markup.replaceAll(' style="', ' data-style="');
+  const still = template.content.firstElementChild as HTMLElement;
+  root.firstElementChild?.replaceWith(still);
+  for (const element of still.querySelectorAll<HTMLElement>("[data-style]"))
+    element.style.cssText = element.dataset["style"] ?? "";
+  for (const link of still.querySelectorAll("a")) link.href = withAppearance(link.href);
+  for (const list of still.querySelectorAll("[data-scrolled]")) list.scrollTop = list.scrollHeight;
+  still.addEventListener("click", onClick);
+  if (focused !== undefined) findControl(root, focused)?.focus();
 }
-
-const root = present(document.querySelector<HTMLElement>("#root"), "#root");
-const template = present(document.querySelector<HTMLTemplateElement>("#still"), "#still");
-// An entry that has been visited may continue a run of its own.
-if (isHomeUrl() && currentLang() === "en" && history.state === null) showStill(root, template);
-template.remove();

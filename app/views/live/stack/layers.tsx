@@ -7,11 +7,12 @@ import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
 import type { Typing } from "./etcd/terminals/offers.ts";
 import type { FrameProps } from "./picture/headline-row.tsx";
 
-const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
+export const RegisterStack = firstPanel(() => import("./register/live-register.tsx"));
+export const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
 
 /** Each loads with its first run. */
 const STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<FrameProps>>> = {
-  register: firstPanel(() => import("./register/live-register.tsx")),
+  register: RegisterStack,
   redis: lazyPanel(() => import("./redis/live-redis.tsx")),
   zookeeper: lazyPanel(() => import("./zookeeper/live-zookeeper.tsx")),
 };

@@ -83,7 +83,11 @@ export function Transport() {
         <Masked text={pace ?? speedText(speed)}>{choice}</Masked>
       </div>
       {hasStopped ? <Button onClick={() => void runAgain(player)}>{messages.again}</Button> : past && <PresentButton />}
-      {isStarting && <b role="status">{messages.starting}</b>}
+      {isStarting && (
+        <span role="status" className={css["starting"]}>
+          {messages.starting}
+        </span>
+      )}
     </section>
   );
 }

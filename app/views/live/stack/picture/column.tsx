@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect } from "react";
 import { focusOn } from "../../../../playback/live/stack.ts";
 import { usePlayer } from "../../../../playback/live/use.ts";
-import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
+import { firstPanel } from "../../../boundary/lazy-panel.tsx";
 import type { PictureProps } from "../../../stage/stack/picture/controls.ts";
 import type { Room } from "../../../stage/stack/picture/layout.ts";
 import { MotionContext } from "../../../stage/stack/picture/motion.ts";
@@ -14,7 +14,8 @@ import { CLEARANCE, inPixels } from "./measures.ts";
 import { useMotion } from "./use-motion.ts";
 import css from "./view.module.css";
 
-const Overlay = lazyPanel(() => import("./overlay.tsx"));
+/** The first motion needs its tokens, so they load together with the engine. */
+const Overlay = firstPanel(() => import("./overlay.tsx"));
 
 export function Column({ children, ...props }: HeadlineProps & { readonly children: (room: Room) => ReactNode }) {
   const [measure, all] = useRoom();

@@ -19,6 +19,9 @@ export const laneAt = ({ lanes }: Layout, lane: number): LaneLayout => present(l
 /** Around small discs, the lines, signs and tokens are smaller too. */
 export const hasSmallDiscs = ({ radius }: Layout): boolean => radius < 34;
 
+/** Whether a lane has room for a term's name on the edge of a cell. */
+export const hasTermTags = ({ laneHeight }: Layout): boolean => laneHeight >= 84;
+
 /** Whatever is beyond the last box is in that box. */
 export const boxAt = (boxes: readonly Box[], place: number): Box =>
   present(boxes[clamp(place, 0, boxes.length - 1)], "a row has boxes");

@@ -5,7 +5,7 @@ import type { Box } from "../geometry.ts";
 import { CARD_EDGE, type Edge, type Figure, type Mark, type Paint, plate } from "../marks.ts";
 import { PICTURE_MESSAGES } from "../messages.ts";
 import { badge, coin, column, type Piece, place, placeIn, row, sign, words } from "../pieces.ts";
-import { boxAt, laneAt } from "../routes.ts";
+import { boxAt, laneAt, hasTermTags } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 import type { Tones } from "./tones.ts";
@@ -22,8 +22,6 @@ const SMALL: Type = { size: 13, weight: 500 };
 /** From this height, a cell has larger type. */
 const LARGE_FROM = 58;
 const LOW_BELOW = 42;
-/** From this height, a lane has room for a term's name on the edge of a cell. */
-const TERM_TAG_FROM = 84;
 const RADIUS = { twoLines: 10.4, oneLine: 5.6 };
 /** What the texts leave free of a cell's width. */
 const MARGINS = { verb: 3, name: 6, verbBesideName: 26, tabBesideName: 24 };
@@ -43,7 +41,7 @@ export function cellFace(scene: SceneContent, lane: number, cell: CellContent, t
   const box = boxAt(laneAt(layout, lane).cells, index - first);
   const ink = cell.isDimmed ? "ink-3" : tones.ink("term-ink");
   const ring = ringOf(scene, lane, cell);
-  const hasTag = namesTerm && layout.laneHeight >= TERM_TAG_FROM;
+  const hasTag = namesTerm && hasTermTags(layout);
   const tag = words(ruler, hasTag ? PICTURE_MESSAGES[language.lang].term(term) : "", SMALL, ink);
   const marks = [
     plate(box, {

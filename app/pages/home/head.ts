@@ -1,0 +1,47 @@
+/**
+ * Runs in the head of index.html. A browser makes only six requests at once, so this script makes them in the order in
+ * which they are needed: the still and the styles, then the scripts, and then the engine.
+ */
+import { parseParams } from "../../shared/url/location.ts";
+import { isHomeUrl } from "../../shared/url/site.ts";
+import { loadRun } from "../sandbox/saved-runs.ts";
+import { firstNameInUrl } from "./first/name.ts";
+import { type FirstName, sandboxRoute } from "./first/route.ts";
+import { isSheet, preload, preloadAfter } from "./preload.ts";
+import { loadStill, type Stills } from "./still/load.ts";
+
+interface RouteFiles {
+  /** The scripts and styles of its first picture, without those of every route. */
+  readonly files: readonly string[];
+  /** What its opening needs in order to move. */
+  readonly engine?: readonly string[];
+  readonly stills?: Stills;
+}
+
+/** Written by `scripts/build/preloads.mjs`. */
+export interface HeadData {
+  /** The scripts of every route. */
+  readonly scripts: readonly string[];
+  readonly routes: Readonly<Record<FirstName | "home" | "story", RouteFiles>>;
+}
+
+const SLOTS = { raft: "raft", etcd: "etcd", "etcd-stack": "etcd", locks: "labs" } as const;
+
+/** A history entry that has been visited may continue a run of its own, and a sandbox continues the tab's last run. */
+function startsAtOpening(): boolean {
+  const first = firstNameInUrl();
+  return history.state === null && (first === undefined ? isHomeUrl() : loadRun(SLOTS[first]) === null);
+}
+
+const { scripts, routes }: HeadData = JSON.parse(document.querySelector("#files")?.textContent ?? "");
+const query = parseParams(location.search);
+const route = isHomeUrl() ? "home" : query.has("story") ? "story" : sandboxRoute(query);
+const { files = [], engine = [], stills } = route === undefined ? {} : routes[route];
+const sheets = files.filter(isSheet);
+const isOpening = startsAtOpening();
+
+// Without its still, the page shows only the site's name until its scripts arrive.
+if (isOpening && stills !== undefined) loadStill(stills, sheets).catch(() => null);
+for (const sheet of sheets) preload(sheet);
+const requested = [...scripts, ...files.filter((file) => !isSheet(file))].map(preload);
+if (isOpening) preloadAfter(requested, engine);

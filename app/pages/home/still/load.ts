@@ -1,0 +1,68 @@
+/** Requests the still that fits this window, and shows it unless the live page comes first. */
+import { currentLang } from "../../../i18n/store.ts";
+import { bytesOf } from "../../../shared/player/packed.ts";
+import { currentTheme } from "../../../shared/ui/theme.ts";
+import type { Room } from "../../../views/stage/stack/picture/layout.ts";
+import { addLink } from "../preload.ts";
+import { type FontWidth, joined, type Slices, stillPath } from "./file.ts";
+import { zoomed } from "./room.ts";
+import { showStill } from "./show.ts";
+import { stretch } from "./stretch.ts";
+import { nearestWindow, type StillName } from "./windows.ts";
+
+export interface Stills {
+  readonly version: string;
+  readonly name: StillName;
+  /** The windows that have one. */
+  readonly windows: readonly Room[];
+}
+
+/** In bold at 100 px, this is 780 px wide in Inter, and 904 px in DejaVu Sans. */
+const SAMPLE = { text: "A holds the lock.", wideFrom: 850 };
+
+function fontWidth(): FontWidth {
+  const context = new OffscreenCanvas(1, 1).getContext("2d");
+  // The page's only web font is Inter.
+  if (document.fonts.size > 0 || context === null) return "narrow";
+  context.font = "700 100px system-ui, sans-serif";
+  return context.measureText(SAMPLE.text).width < SAMPLE.wideFrom ? "narrow" : "wide";
+}
+
+async function unpack(base64: string): Promise<Slices> {
+  const json = new Blob([bytesOf(base64)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
+  return await new Response(json).json();
+}
+
+function loaded(link: HTMLLinkElement): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    if (link.sheet !== null) resolve(null);
+    link.addEventListener("load", resolve);
+    link.addEventListener("error", reject);
+  });
+}
+
+/**
+ * It makes its request before it returns.
+ *
+ * @param sheets the page's styles that index.html does not name
+ */
+export async function loadStill({ version, name, windows }: Stills, sheets: readonly string[]): Promise<void> {
+  const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+  const size = (): Room => zoomed({ width: innerWidth / scale, height: innerHeight / scale });
+  const window = nearestWindow(name, windows, size());
+  if (window === undefined) return;
+  const path = stillPath({ version, name, lang: currentLang(), font: fontWidth(), window });
+  const { href } = addLink({ rel: "modulepreload", fetchPriority: "high", href: path });
+  const moments = joined(await unpack((await import(/* @vite-ignore */ href)).default));
+  // The live page adds the same sheets, and may have done so already.
+  const present = (): HTMLLinkElement[] => [...document.querySelectorAll<HTMLLinkElement>("link[rel=stylesheet]")];
+  for (const sheet of sheets)
+    if (!present().some((link) => link.href.endsWith(sheet))) addLink({ rel: "stylesheet", href: sheet });
+  await Promise.all(present().map(loaded));
+  const root = document.querySelector(".coming")?.parentElement;
+  if (!root || nearestWindow(name, [window], size()) === undefined) return;
+  currentTheme();
+  document.documentElement.dataset["view"] = "sandbox";
+  const [opening = "", crashed] = moments.map((markup) => stretch(markup, window, size()));
+  showStill(root, opening, crashed);
+}

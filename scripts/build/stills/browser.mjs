@@ -1,0 +1,115 @@
+/**
+ * The build has no browser, so this module turns its thread into one that is just enough for a live page's first picture.
+ * It has a document but no layout. Its time stands still and its workers never answer, so the page stays at its opening.
+ */
+import { parseHTML } from "linkedom";
+import { widthInDejaVu, widthInInter } from "../text-width.mjs";
+
+/**
+ * @typedef {import("../../../app/views/stage/stack/picture/layout.ts").Room} Room
+ *
+ * @typedef {object} Screen
+ * @property {boolean} isNarrow whether the window is narrow enough for the phone's header
+ * @property {Room} frame the size of all that is under the header
+ * @property {Room} room the size that the picture may take
+ * @property {import("../../../app/pages/home/still/file.ts").FontWidth} font
+ */
+
+export const ORIGIN = "https://still.invalid/";
+
+const WIDTHS = { narrow: widthInInter, wide: widthInDejaVu };
+const MONO = "monospace";
+
+const ignore = () => undefined;
+
+/**
+ * @param {string} query
+ * @param {readonly string[]} sheets the styles that load. A part that needs any other is left out, as it is at first in a browser
+ * @param {Screen} first
+ * @returns {(screen: Screen) => void} changes the window's size and font
+ */
+export function installBrowser(query, sheets, first) {
+  let screen = first;
+  const page = parseHTML('<!doctype html><html><head></head><body><div id="root"></div></body></html>');
+  const { document, Element, HTMLElement, SVGElement, HTMLIFrameElement, Text } = page;
+  const fonts = new EventTarget();
+  /** @type {Set<(entries: readonly unknown[]) => void>} */
+  const onResize = new Set();
+  const listeners = { addEventListener: ignore, removeEventListener: ignore };
+
+  Object.assign(document, { fonts, hidden: true });
+  for (const href of sheets)
+    document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href }));
+
+  // The page measures two elements: its frame, which says what kind it is, and the picture's room.
+  const sizeOf = (/** @type {HTMLElement} */ element) =>
+    element.hasAttribute("data-kind") ? screen.frame : screen.room;
+  Object.defineProperties(HTMLElement.prototype, {
+    clientWidth: {
+      get() {
+        return sizeOf(this).width;
+      },
+    },
+    clientHeight: {
+      get() {
+        return sizeOf(this).height;
+      },
+    },
+    // An opening scrolls its lists only to their ends.
+    scrollTop: {
+      get: () => 0,
+      set() {
+        this.setAttribute("data-scrolled", "");
+      },
+    },
+  });
+
+  const context = {
+    font: "",
+    measureText(/** @type {string} */ text) {
+      const [weight, size, family] = this.font.split(" ");
+      const ems = WIDTHS[screen.font](text, { weight: Number(weight), isMono: family === MONO });
+      return { width: ems * Number.parseFloat(size ?? "") };
+    },
+  };
+
+  const globals = {
+    ...listeners,
+    window: globalThis,
+    document,
+    Element,
+    HTMLElement,
+    SVGElement,
+    HTMLIFrameElement,
+    Text,
+    location: new URL(ORIGIN + query),
+    history: { state: null, replaceState: ignore },
+    navigator: { languages: [], userAgent: "" },
+    setTimeout: ignore,
+    requestAnimationFrame: ignore,
+    cancelAnimationFrame: ignore,
+    getComputedStyle: () => ({ fontSize: "16px", fontFamily: "sans-serif", getPropertyValue: () => MONO }),
+    matchMedia: (/** @type {string} */ media) => ({
+      matches: media === "(width < 56rem)" && screen.isNarrow,
+      addEventListener: (/** @type {string} */ _, /** @type {() => void} */ listener) => onResize.add(listener),
+      removeEventListener: (/** @type {string} */ _, /** @type {() => void} */ listener) => onResize.delete(listener),
+    }),
+    ResizeObserver: function (/** @type {() => void} */ listener) {
+      return { observe: () => onResize.add(listener), unobserve: ignore, disconnect: () => onResize.delete(listener) };
+    },
+    OffscreenCanvas: function () {
+      return { getContext: () => context };
+    },
+    Worker: function () {
+      return { ...listeners, postMessage: ignore };
+    },
+  };
+  for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value });
+
+  return (next) => {
+    const isNewFont = next.font !== screen.font;
+    screen = next;
+    if (isNewFont) fonts.dispatchEvent(new Event("loadingdone"));
+    for (const listener of onResize) listener([]);
+  };
+}

@@ -1,0 +1,95 @@
+/** Writes the stills of the live pages. Each is the built page's own markup, so the two cannot differ. */
+import { once } from "node:events";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { deflateRawSync } from "node:zlib";
+import { readJson, readText, write } from "../../lib/files.mjs";
+import { importSource } from "../../vite/bundle.mjs";
+
+/**
+ * @typedef {import("./browser.mjs").Room} Room
+ * @typedef {(window: Room) => Promise<string>} Draw
+ */
+
+/** @type {typeof import("./format.ts")} */
+const { CLEARANCE, differsOnlyInLengths, makeStretchy, placeIn, sliced, stillPath } = await importSource(
+  "scripts/build/stills/format.ts",
+);
+
+const QUERIES = { home: "", raft: "&sandbox=raft", "etcd-stack": "&sandbox=etcd&stack" };
+const LANGS = /** @type {const} */ (["en", "zh-CN"]);
+const FONTS = /** @type {const} */ (["narrow", "wide"]);
+
+/** The distances at which a window's neighbours are tried, until two of them have the same words. */
+const STEPS = [12, -12, 5, -5, 2, -2];
+
+/** @param {import("../targets.mjs").Job} job */
+export async function buildStills({ files, folderOf }) {
+  /** @type {import("../../../app/pages/home/head.ts").HeadData} */
+  const { routes } = readJson(folderOf("app"), "head.json");
+  const site = join(folderOf("app"), "files");
+  const named = [...new Set(readText(site, "index.html").match(/(?<=(?:src|href)="\.\/)assets\/[^"]+/g))];
+  const entry = named.find((file) => file.endsWith(".js")) ?? "";
+  const pages = Object.values(routes).flatMap(({ files: own, stills }) => {
+    const sheets = [...named, ...own].filter((file) => file.endsWith(".css"));
+    return stills === undefined ? [] : LANGS.map((lang) => drawPage({ site, entry, sheets }, stills, lang));
+  });
+  for (const [path, moments] of (await Promise.all(pages)).flat()) {
+    const packed = deflateRawSync(JSON.stringify(sliced(moments)), { level: 9 });
+    write(join(files, path), `export default "${packed.toString("base64")}";`);
+  }
+}
+
+/**
+ * @param {Pick<import("./page.mjs").Visit, "site" | "entry" | "sheets">} built
+ * @param {import("../../../app/pages/home/still/load.ts").Stills} stills
+ * @param {(typeof LANGS)[number]} lang
+ * @returns {Promise<[path: string, moments: string[]][]>}
+ */
+async function drawPage(built, { version, name, windows }, lang) {
+  const keys = FONTS.flatMap((font) => windows.map((window) => ({ version, name, lang, font, window })));
+  const screen = screenOf(/** @type {Room} */ (windows[0]), "narrow");
+  const workerData = { ...built, query: `?lang=${lang}${QUERIES[name]}`, screen };
+  const worker = new Worker(new URL("page.mjs", import.meta.url), { workerData, execArgv: [] });
+  /** @type {Map<string, string[]>} */
+  const stills = new Map();
+  for (const isCrashed of name === "home" ? [false, true] : [false])
+    for (const key of keys) {
+      const markup = await stretchyAt(key.window, async (window) => {
+        worker.postMessage({ screen: screenOf(window, key.font), isCrashed });
+        return (await once(worker, "message"))[0];
+      });
+      stills.set(stillPath(key), [...(stills.get(stillPath(key)) ?? []), markup]);
+    }
+  await worker.terminate();
+  return [...stills];
+}
+
+/**
+ * @param {Room} window
+ * @param {(typeof FONTS)[number]} font
+ * @returns {import("./browser.mjs").Screen}
+ */
+function screenOf(window, font) {
+  const { isNarrow, frame, room } = placeIn(window);
+  return { isNarrow, frame, room: { ...room, height: room.height + CLEARANCE }, font };
+}
+
+/**
+ * @param {Room} window
+ * @param {Draw} draw
+ */
+async function stretchyAt(window, draw) {
+  const markup = await draw(window);
+  /** @param {keyof Room} direction */
+  async function neighboursAlong(direction) {
+    const neighbours = [];
+    for (const step of STEPS) {
+      const other = await draw({ ...window, [direction]: window[direction] + step });
+      if (differsOnlyInLengths(markup, other)) neighbours.push({ step, markup: other });
+      if (neighbours.length === 2) break;
+    }
+    return neighbours;
+  }
+  return makeStretchy(markup, await neighboursAlong("width"), await neighboursAlong("height"));
+}

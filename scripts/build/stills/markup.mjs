@@ -1,0 +1,45 @@
+/** Turns the live page's document into the markup of its still. */
+import { ORIGIN } from "./browser.mjs";
+
+export const LEADER = "[data-member][data-look=leader]";
+const CRASHES_LEADER = `${LEADER}, [data-fault][data-look=solid]`;
+
+/** A screen reader hears the headline after a click, and then that the simulation is starting. */
+const NEWS = "[role=status]:has(> h2), [data-control] section [role=status]";
+
+/** Nothing opens a still's menus, and its markup is downloaded before anything else. */
+const UNSEEN = "details > div, select, label.sr-only";
+const UNNEEDED = /^(?:id|title|aria-(?:description|haspopup|keyshortcuts|live|posinset|setsize))$/;
+
+/**
+ * @param {Element} page
+ * @param {ReadonlySet<string>} styled the attributes that the page's styles select by
+ */
+export function stillMarkup(page, styled) {
+  const still = /** @type {Element} */ (page.cloneNode(true));
+  /** @type {(selector: string, attributes: Record<string, string>) => void} */
+  const set = (selector, attributes) => {
+    for (const element of still.querySelectorAll(selector))
+      for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+  };
+  still.classList.add("still");
+  for (const element of still.querySelectorAll(UNSEEN)) element.remove();
+  set(CRASHES_LEADER, { "data-crashes": "" });
+  set(NEWS, { "data-news": "" });
+  // The keyboard and a screen reader get the links and the faults. The rest has little to offer until the page is live.
+  set("[data-picture]", { "aria-hidden": "true" });
+  set("button:not([data-fault]), summary, input, [tabindex]", { "aria-hidden": "true", tabindex: "-1" });
+  set("input", { readonly: "" });
+  for (const link of still.querySelectorAll("a")) {
+    // The reader's URL decides whether links name a language.
+    const url = new URL(link.getAttribute("href") ?? "", ORIGIN);
+    url.searchParams.delete("lang");
+    link.setAttribute("href", `.${url.pathname}${url.search.replace(/=$/, "")}`);
+  }
+  // Only the live page has the attributes by which scripts and tests find its parts.
+  const isUsed = (/** @type {string} */ name) => /^data-(?:crashes|news|scrolled)$/.test(name) || styled.has(name);
+  for (const element of still.querySelectorAll("*"))
+    for (const name of element.getAttributeNames())
+      if (UNNEEDED.test(name) || (name.startsWith("data-") && !isUsed(name))) element.removeAttribute(name);
+  return still.outerHTML;
+}

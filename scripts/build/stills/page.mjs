@@ -1,0 +1,51 @@
+/** A worker thread that runs the built page without its engine, and answers each request with what the page shows. */
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { parentPort, workerData } from "node:worker_threads";
+import { readText } from "../../lib/files.mjs";
+import { installBrowser } from "./browser.mjs";
+import { LEADER, stillMarkup } from "./markup.mjs";
+
+/**
+ * @typedef {object} Visit
+ * @property {string} site the folder of the built page
+ * @property {string} entry
+ * @property {readonly string[]} sheets
+ * @property {string} query
+ * @property {import("./browser.mjs").Screen} screen
+ *
+ * @typedef {{ screen: import("./browser.mjs").Screen, isCrashed: boolean }} Request
+ */
+
+/** A new size is measured, rendered and followed by effects, each in a task of its own. */
+const TASKS_TO_SETTLE = 6;
+const START_MS_MAX = 120_000;
+
+/** @type {Visit} */
+const { site, entry, sheets, query, screen } = workerData;
+const urlOf = (/** @type {string} */ file) => pathToFileURL(join(site, file)).href;
+const css = sheets.map((sheet) => readText(site, sheet)).join("");
+const styled = new Set(css.match(/(?<=\[)data-[\w-]+/g));
+const resize = installBrowser(query, sheets.map(urlOf), screen);
+
+await import(urlOf(entry));
+while (document.querySelector("[data-picture]") === null) {
+  if (document.querySelector(".failed") !== null || performance.now() > START_MS_MAX)
+    throw new Error(`The page ${query} shows no picture: ${document.body.textContent}`);
+  await setImmediate();
+}
+
+/** @param {Request} request */
+async function answer(request) {
+  // No member leads after the crash, so it happens once.
+  const leader = document.querySelector(LEADER);
+  if (request.isCrashed && leader instanceof HTMLElement) leader.click();
+  resize(request.screen);
+  for (let i = 0; i < TASKS_TO_SETTLE; i += 1) await setImmediate();
+  const page = document.querySelector("#root > *");
+  if (page === null || page.querySelector(".failed") !== null) throw new Error(document.body.textContent);
+  parentPort?.postMessage(stillMarkup(page, styled));
+}
+
+parentPort?.on("message", (request) => void answer(request));
