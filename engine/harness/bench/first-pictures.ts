@@ -7,15 +7,15 @@ import { type Measurement, median, spread } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
 import { SLOW_4G } from "./story.ts";
 
-/** Each is a CSS selector. */
+/** Elements are named by CSS selectors. */
 interface Landing {
   /** Finds the link in the header. */
   readonly link: string;
   /** Is added to that link's URL. */
   readonly query?: string;
   readonly picture: string;
-  /** Is there once the page's simulation has started. */
-  readonly motion?: string;
+  /** Whether the start of the page's simulation is timed too. */
+  readonly isStartTimed?: boolean;
   /** It is clicked as soon as it is there. */
   readonly click?: { readonly target: string; readonly effect: string };
 }
@@ -28,7 +28,7 @@ const STARTED = "#root:has([data-member], [data-belief]) [data-control] section:
 const HOME = {
   link: ".brand",
   picture: ".still, [data-look=leader]",
-  motion: STARTED,
+  isStartTimed: true,
   click: crash("[data-member][data-look=leader], button[data-crashes]"),
 };
 
@@ -36,17 +36,16 @@ export const LANDINGS = {
   home: HOME,
   chinese: { ...HOME, query: "?lang=zh-CN" },
   learn: { link: "[href*=stories]", picture: "#own-program" },
-  raft: { link: "[href*=raft]", picture: ".still, [data-member]", motion: STARTED, click: crash("[data-member]") },
+  raft: { link: "[href*=raft]", picture: ".still, [data-member]", click: crash("[data-member]") },
   etcd: {
     link: "[href*=etcd]",
     picture: ".still, #console-line",
-    motion: STARTED,
     click: { target: "[data-picture] [data-member], [data-sandbox=etcd] [data-member]", effect: "[data-look=down]" },
   },
   locks: {
     link: "[href*=locks]",
     picture: "[data-belief]",
-    motion: STARTED,
+    isStartTimed: true,
     click: { target: "[aria-label='Pause A']", effect: "[aria-label='Resume A']" },
   },
   docs: { link: "[href*=docs]", picture: "main h1" },
@@ -57,8 +56,11 @@ const VISITS = 3;
 /** Milliseconds from navigation. */
 export type Times = Record<"picture" | "click" | "motion", number>;
 
+type Watched = Pick<Landing, "picture" | "click">;
+type Seen = Omit<Times, "motion">;
+
 /** Runs in the page. A time is that of the frame after the one in which the element appears. */
-function watch({ picture, motion, click }: Landing): void {
+function watch({ picture, click }: Watched): void {
   const shown = (selector: string): Promise<Element> =>
     new Promise((resolve) => {
       const look = (): void => {
@@ -73,9 +75,8 @@ function watch({ picture, motion, click }: Landing): void {
     await shown(click.effect);
     return performance.now();
   };
-  const timeOf = (selector: string): Promise<number> => shown(selector).then(() => performance.now());
-  void Promise.all([timeOf(picture), answered(), timeOf(motion ?? picture)]).then(([first, second, third]) =>
-    Object.assign(globalThis, { seen: { picture: first, click: second, motion: third } }),
+  void Promise.all([shown(picture).then(() => performance.now()), answered()]).then(([first, second]) =>
+    Object.assign(globalThis, { seen: { picture: first, click: second } }),
   );
 }
 
@@ -88,18 +89,25 @@ async function urlOf({ site, newPage }: BrowserFixture, link: string): Promise<s
   return new URL(present(href, link), `${site.address}stories/`).href;
 }
 
+async function visit(fixture: BrowserFixture, url: string, watched: Watched): Promise<Seen> {
+  const { page, cdp, context } = await fixture.newPage();
+  await cdp.send("Network.enable");
+  await cdp.send("Network.emulateNetworkConditions", SLOW_4G);
+  await page.addInitScript(watch, watched);
+  await page.goto(url, { waitUntil: "commit" });
+  const seen = await page.waitForFunction(() => (globalThis as { seen?: Seen }).seen);
+  const times = (await seen.jsonValue()) as Seen;
+  await context.close();
+  return times;
+}
+
 export async function land(fixture: BrowserFixture, landing: Landing): Promise<Record<keyof Times, Measurement>> {
   const url = (await urlOf(fixture, landing.link)) + (landing.query ?? "");
   const visits: Times[] = [];
   for (let i = 0; i < VISITS; i += 1) {
-    const { page, cdp, context } = await fixture.newPage();
-    await cdp.send("Network.enable");
-    await cdp.send("Network.emulateNetworkConditions", SLOW_4G);
-    await page.addInitScript(watch, landing);
-    await page.goto(url, { waitUntil: "commit" });
-    const seen = await page.waitForFunction(() => (globalThis as { seen?: Times }).seen);
-    visits.push((await seen.jsonValue()) as Times);
-    await context.close();
+    // A waiting click delays the start, so the start has a visit of its own.
+    const motion = landing.isStartTimed ? (await visit(fixture, url, { picture: STARTED })).picture : 0;
+    visits.push({ ...(await visit(fixture, url, landing)), motion });
   }
   const measured = (what: keyof Times): Measurement => {
     const times = visits.map((one) => one[what]);
