@@ -158,6 +158,35 @@ test("Run on the still of etcd's page runs its command", async ({ page }) => {
   await expect(page.getByRole("log").first()).toContainText(/put greeting hello.*OK/s);
 });
 
+test("commands that are typed on it run in order, and a line that is half typed goes on", async ({ page }) => {
+  const { goLive, engine } = await openStill(page, "sandbox=etcd&stack");
+  await still(page).locator("input").click();
+  await page.keyboard.type("put early bird\nget ear");
+  await goLive();
+  engine();
+  const log = page.getByRole("log").first();
+  await expect(log).toContainText(/\$ put early bird.*OK/s);
+  await page.keyboard.type("ly\n");
+  await expect(log).toContainText(/OK.*get early.*bird/s);
+});
+
+test("a write on the still of Raft's page reaches a member, which refuses it before the first election", async ({
+  page,
+}) => {
+  const { goLive, engine } = await openStill(page, "sandbox=raft");
+  await still(page).getByText("Write x=1").click();
+  await goLive();
+  engine();
+  await expect(page.getByRole("main")).toContainText(/x=1\W+refused/);
+  await expect(page.getByText(/already/)).toHaveCount(0);
+});
+
+test("a page without a still has its theme before its scripts too", async ({ page }) => {
+  await hold(page, SCRIPTS);
+  await page.goto("/?sandbox=locks&theme=dark", { waitUntil: "commit" });
+  await expect(page.locator("html")).toHaveCSS("color-scheme", "dark");
+});
+
 for (const name of PAGES.slice(1))
   test(`the page of ?${name} is never without its picture once it has one`, async ({ page }) => {
     const { goLive } = await openStill(page, name);
@@ -170,6 +199,18 @@ for (const name of PAGES.slice(1))
     await goLive();
     expect(await blanks.jsonValue()).toEqual([]);
   });
+
+test("the live page has its styles in the same order with a still as without one", async ({ page, context }) => {
+  const sheetsOf = (shown: Page) =>
+    shown.locator("link[rel=stylesheet]").evaluateAll((links: HTMLLinkElement[]) => links.map(({ href }) => href));
+  await openStill(page, "sandbox=etcd&stack");
+  const plain = await context.newPage();
+  await hold(plain, /\/stills\//);
+  await plain.goto("/?sandbox=etcd&stack", { waitUntil: "commit" });
+  await expect(member(plain, "n1")).toBeVisible();
+  const ofStill = await sheetsOf(page);
+  expect((await sheetsOf(plain)).slice(0, ofStill.length)).toEqual(ofStill);
+});
 
 // The browser reports the failed request, so these pages are not watched.
 for (const [problem, answer] of [

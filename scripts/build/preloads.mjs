@@ -80,23 +80,24 @@ export async function lessonPreloads(template, manifest, replays) {
 }
 
 /**
- * The scripts and styles of these modules and their static imports, without those that the page already names.
+ * The scripts and styles of these modules and their static imports, without those that the page already names. A still
+ * applies the styles in this order, so each follows those of its imports, as it does when Vite loads them.
  *
  * @param {string} page
  * @param {import("vite").Manifest} manifest
  * @param {readonly string[]} modules the manifest's keys, or their beginnings
  */
 function filesBeyond(page, manifest, modules) {
-  const keys = new Set(
-    modules.map((module) =>
-      module in manifest ? module : (Object.keys(manifest).find((key) => key.startsWith(module)) ?? module),
-    ),
-  );
-  for (const key of keys) for (const imported of manifest[key]?.imports ?? []) keys.add(imported);
-  const needed = [...keys].flatMap((key) => {
+  const seen = new Set();
+  /** @type {(key: string) => string[]} */
+  const filesOf = (key) => {
     const chunk = manifest[key];
     if (chunk === undefined) throw new Error(`The build has no chunk for ${key}.`);
-    return [chunk.file, ...(chunk.css ?? [])];
-  });
-  return [...new Set(needed)].filter((file) => !page.includes(file));
+    if (seen.has(key)) return [];
+    seen.add(key);
+    return [chunk.file, ...(chunk.imports ?? []).flatMap(filesOf), ...(chunk.css ?? [])];
+  };
+  const keyOf = (/** @type {string} */ module) =>
+    module in manifest ? module : (Object.keys(manifest).find((key) => key.startsWith(module)) ?? module);
+  return [...new Set(modules.map(keyOf).flatMap(filesOf))].filter((file) => !page.includes(file));
 }

@@ -2,6 +2,7 @@
  * Runs in the head of index.html. A browser makes only six requests at once, so this script makes them in the order in
  * which they are needed: the still and the styles, then the scripts, and then the engine.
  */
+import { currentTheme } from "../../shared/ui/theme.ts";
 import { parseParams } from "../../shared/url/location.ts";
 import { isHomeUrl } from "../../shared/url/site.ts";
 import { loadRun } from "../sandbox/saved-runs.ts";
@@ -40,6 +41,8 @@ const { files = [], engine = [], stills } = route === undefined ? {} : routes[ro
 const sheets = files.filter(isSheet);
 const isOpening = startsAtOpening();
 
+// The first paint comes before the page's scripts, and must not have the other theme.
+currentTheme();
 // Without its still, the page shows only the site's name until its scripts arrive.
 if (isOpening && stills !== undefined) loadStill(stills, sheets).catch(() => null);
 for (const sheet of sheets) preload(sheet);

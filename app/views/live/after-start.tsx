@@ -1,11 +1,12 @@
 /** On a slow network, any download delays the engine's. What a first picture can do without therefore waits for it. */
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, use, useEffect, useState } from "react";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
 import { awaitsEngine } from "../../playback/store/selectors.ts";
+import { WhileLoading } from "../boundary/lazy-panel.tsx";
 
-/** For lazy panels, which load when they are first rendered. */
+/** For lazy panels, which load when they are first rendered. Meanwhile it shows their placeholder. */
 export function AfterStart({ children }: { readonly children: ReactNode }): ReactNode {
-  return useRunState(awaitsEngine) ? null : children;
+  return useRunState(awaitsEngine) ? use(WhileLoading) : children;
 }
 
 /** What each loader has returned, so that a component that is mounted later has it in its first render. */

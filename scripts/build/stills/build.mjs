@@ -21,7 +21,7 @@ const LANGS = /** @type {const} */ (["en", "zh-CN"]);
 const FONTS = /** @type {const} */ (["narrow", "wide"]);
 
 /** The distances at which a window's neighbours are tried, until two of them have the same words. */
-const STEPS = [12, -12, 5, -5, 2, -2];
+const STEPS = [12, -12, 5, -5, 2, -2, 1, -1];
 
 /** @param {import("../targets.mjs").Job} job */
 export async function buildStills({ files, folderOf }) {
@@ -89,7 +89,11 @@ async function stretchyAt(window, draw) {
       if (differsOnlyInLengths(markup, other)) neighbours.push({ step, markup: other });
       if (neighbours.length === 2) break;
     }
-    return neighbours;
+    if (neighbours.length > 0) return neighbours;
+    throw new Error(
+      `At ${window.width} by ${window.height}, every other ${direction} changes more than the page's lengths. ` +
+        "If an attribute holds a length, add it to GEOMETRY in stretch.ts.",
+    );
   }
   return makeStretchy(markup, await neighboursAlong("width"), await neighboursAlong("height"));
 }

@@ -10,6 +10,8 @@ const NEWS = "[role=status]:has(> h2), [data-control] section [role=status]";
 /** Nothing opens a still's menus, and its markup is downloaded before anything else. */
 const UNSEEN = "details > div, select, label.sr-only";
 const UNNEEDED = /^(?:id|title|aria-(?:description|haspopup|keyshortcuts|live|posinset|setsize))$/;
+/** React sets a style that is undefined to "", and linkedom writes that out. */
+const EMPTY_DECLARATION = /(?<=[;"])[a-z-]+:(?:;|(?="))/g;
 
 /**
  * @param {Element} page
@@ -29,7 +31,8 @@ export function stillMarkup(page, styled) {
   // The keyboard and a screen reader get the links and the faults. The rest has little to offer until the page is live.
   set("[data-picture]", { "aria-hidden": "true" });
   set("button:not([data-fault]), summary, input, [tabindex]", { "aria-hidden": "true", tabindex: "-1" });
-  set("input", { readonly: "" });
+  // Only a button's name is still needed there, to find it on the live page.
+  for (const element of still.querySelectorAll("[data-picture] :not(button)")) element.removeAttribute("aria-label");
   for (const link of still.querySelectorAll("a")) {
     // The reader's URL decides whether links name a language.
     const url = new URL(link.getAttribute("href") ?? "", ORIGIN);
@@ -41,5 +44,5 @@ export function stillMarkup(page, styled) {
   for (const element of still.querySelectorAll("*"))
     for (const name of element.getAttributeNames())
       if (UNNEEDED.test(name) || (name.startsWith("data-") && !isUsed(name))) element.removeAttribute(name);
-  return still.outerHTML;
+  return still.outerHTML.replaceAll(EMPTY_DECLARATION, "");
 }

@@ -23,20 +23,23 @@ export function findControl(root: HTMLElement, [name, place]: ControlId): HTMLEl
   return controlsNamed(root, name)[place];
 }
 
-interface Usage {
-  /** Oldest first. */
-  readonly clicked: readonly ControlId[];
-  /** The control that has the keyboard's focus. */
-  readonly focused: ControlId | undefined;
+export type Action =
+  | { readonly does: "click" | "enter"; readonly control: ControlId }
+  | { readonly does: "type"; readonly control: ControlId; readonly text: string };
+
+/** Oldest first. The still's script is not among the page's modules, so the two share this through the document. */
+export function actionsOn(root: HTMLElement): Action[] {
+  return JSON.parse(root.dataset["actions"] ?? "[]");
 }
 
-/** The still's script is not among the page's modules, so the two share this through the document. */
-export function readUsage(root: HTMLElement): Usage {
+export function noteAction(root: HTMLElement, action: Action): void {
+  root.dataset["actions"] = JSON.stringify([...actionsOn(root), action]);
+}
+
+/** Keeps the keyboard's focus on its control while the page is replaced. After a click, Space must still pause. */
+export function keepingFocus(root: HTMLElement, replace: () => void): void {
   const active = document.activeElement;
-  const hasFocus = active instanceof HTMLElement && active.matches(":focus-visible");
-  return { clicked: JSON.parse(root.dataset["clicked"] ?? "[]"), focused: hasFocus ? idOf(root, active) : undefined };
-}
-
-export function noteClick(root: HTMLElement, control: HTMLElement): void {
-  root.dataset["clicked"] = JSON.stringify([...readUsage(root).clicked, idOf(root, control)]);
+  const focused = active instanceof HTMLElement && active.matches(":focus-visible") ? idOf(root, active) : undefined;
+  replace();
+  if (focused !== undefined) findControl(root, focused)?.focus();
 }

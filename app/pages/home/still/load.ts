@@ -1,7 +1,6 @@
 /** Requests the still that fits this window, and shows it unless the live page comes first. */
 import { currentLang } from "../../../i18n/store.ts";
 import { bytesOf } from "../../../shared/player/packed.ts";
-import { currentTheme } from "../../../shared/ui/theme.ts";
 import type { Room } from "../../../views/stage/stack/picture/layout.ts";
 import { addLink } from "../preload.ts";
 import { type FontWidth, joined, type Slices, stillPath } from "./file.ts";
@@ -17,8 +16,8 @@ export interface Stills {
   readonly windows: readonly Room[];
 }
 
-/** In bold at 100 px, this is 780 px wide in Inter, and 904 px in DejaVu Sans. */
-const SAMPLE = { text: "A holds the lock.", wideFrom: 850 };
+/** In bold at 100 px, this is 816 px wide in Inter, and 941 px in DejaVu Sans. */
+const SAMPLE = { text: "A holds the lock.", wideFrom: 880 };
 
 function fontWidth(): FontWidth {
   const context = new OffscreenCanvas(1, 1).getContext("2d");
@@ -41,6 +40,16 @@ function loaded(link: HTMLLinkElement): Promise<unknown> {
   });
 }
 
+/** The live page adds the same sheets after those of index.html, and may have done so already. */
+async function applySheets(sheets: readonly string[]): Promise<void> {
+  if (document.readyState === "loading")
+    await new Promise((resolve) => document.addEventListener("readystatechange", resolve));
+  const links = (): HTMLLinkElement[] => [...document.querySelectorAll<HTMLLinkElement>("link[rel=stylesheet]")];
+  for (const sheet of sheets)
+    if (!links().some((link) => link.href.endsWith(sheet))) addLink({ rel: "stylesheet", href: sheet });
+  await Promise.all(links().map(loaded));
+}
+
 /**
  * It makes its request before it returns.
  *
@@ -54,14 +63,10 @@ export async function loadStill({ version, name, windows }: Stills, sheets: read
   const path = stillPath({ version, name, lang: currentLang(), font: fontWidth(), window });
   const { href } = addLink({ rel: "modulepreload", fetchPriority: "high", href: path });
   const moments = joined(await unpack((await import(/* @vite-ignore */ href)).default));
-  // The live page adds the same sheets, and may have done so already.
-  const present = (): HTMLLinkElement[] => [...document.querySelectorAll<HTMLLinkElement>("link[rel=stylesheet]")];
-  for (const sheet of sheets)
-    if (!present().some((link) => link.href.endsWith(sheet))) addLink({ rel: "stylesheet", href: sheet });
-  await Promise.all(present().map(loaded));
+  await applySheets(sheets);
   const root = document.querySelector(".coming")?.parentElement;
+  // The live page may have come first, and the window may have changed.
   if (!root || nearestWindow(name, [window], size()) === undefined) return;
-  currentTheme();
   document.documentElement.dataset["view"] = "sandbox";
   const [opening = "", crashed] = moments.map((markup) => stretch(markup, window, size()));
   showStill(root, opening, crashed);

@@ -5,7 +5,7 @@
  */
 import type { Room } from "../../../views/stage/stack/picture/layout.ts";
 
-const GEOMETRY = / (?:style|d|viewBox|transform|c?x|c?y|r|width|height|stroke-width)="[^"]*"/g;
+const GEOMETRY = / (?:style|d|viewBox|transform|c?x|c?y|r|width|height|stroke-[a-z]+)="[^"]*"/g;
 const NUMBER = /-?\d+(?:\.\d+)?/g;
 const STRETCHY = /{(-?[\d.]+) (-?[\d.]+) (-?[\d.]+)}/g;
 
