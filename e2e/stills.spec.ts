@@ -117,13 +117,16 @@ test("the keyboard crashes the leader on the still, which is announced, and no f
   expect(await looks.evaluate((seen) => [...seen])).toEqual(["down"]);
 });
 
-test("a crash on the still gives the same link as one that the engine makes at that moment", async ({ context }) => {
+test("L on the still gives the same link as a crash that the engine makes at that moment", async ({ context }) => {
   const linkAfterCrash = async (isEarly: boolean): Promise<string> => {
     const page = await context.newPage();
     // The page then opens paused.
     await page.emulateMedia({ reducedMotion: "reduce" });
     const { goLive, engine } = await openStill(page, "");
-    if (isEarly) await button(page, "Crash the leader").click();
+    if (isEarly) {
+      await page.keyboard.press("l");
+      await expect(page.getByRole("heading", { name: CRASHED })).toBeVisible();
+    }
     await goLive();
     engine();
     await expect(page.getByText("Starting…")).toBeHidden();

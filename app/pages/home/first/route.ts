@@ -1,9 +1,7 @@
 import type { Params } from "../../../shared/url/location.ts";
 
 /** The sandboxes that open from a recorded moment. Each has a module of its name in this folder. */
-export const FIRST_NAMES = ["raft", "etcd", "etcd-stack", "locks"] as const;
-
-export type FirstName = (typeof FIRST_NAMES)[number];
+export type FirstName = "raft" | "etcd" | "etcd-stack" | "locks";
 
 /** The sandbox whose first picture a query needs. */
 export function sandboxRoute(query: Params): FirstName | undefined {

@@ -21,6 +21,13 @@ export function showStill(root: HTMLElement, opening: string, crashed: string | 
   };
   root.replaceChildren(document.createElement("div"), news);
   draw(root, opening, onClick);
+  addEventListener("keydown", crashOnShortcut);
+}
+
+/** `L` crashes the leader, as on the live page. Once that has replaced the still, this finds no button. */
+function crashOnShortcut({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): void {
+  if (key.toLowerCase() !== "l" || ctrlKey || metaKey || altKey || target instanceof HTMLInputElement) return;
+  document.querySelector<HTMLElement>("[data-crashes]:not([aria-hidden])")?.click();
 }
 
 function draw(root: HTMLElement, markup: string, onClick: (event: MouseEvent) => void): void {
