@@ -140,6 +140,18 @@ test("L on the still gives the same link as a crash that the engine makes at tha
   expect(await linkAfterCrash(true)).toBe(await linkAfterCrash(false));
 });
 
+test("a crash that the still has shown survives one reload, and then another", async ({ page }) => {
+  const { goLive, engine } = await openStill(page, "");
+  await button(page, "Crash the leader").click();
+  await page.reload({ waitUntil: "commit" });
+  await goLive();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await page.reload({ waitUntil: "commit" });
+  engine();
+  await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
+});
+
 test("other clicks are marked and wait for the engine, and so does a crash that follows one", async ({ page }) => {
   const { goLive, engine } = await openStill(page, "");
   const disc = (id: string) => page.locator(`button[data-look][aria-label^=${id}]`);

@@ -76,7 +76,7 @@ export async function openingOf(name: string): Promise<Opening> {
   const { n, at } = (await engine.dispatch(name, command, start.loadedStory?.plot)).update.delta;
   const recording = await engine.recording(name);
   const crashed = await engine.open(name, start.spec, recording.commands, { n, at });
-  return { ...opening, answer: { command, commands: recording.commands, update: withWorkers(crashed) } };
+  return { ...opening, answer: { command, recording, update: withWorkers(crashed) } };
 }
 
 /** The build has no workers, which says nothing about the browser. */

@@ -970,7 +970,7 @@ describe("a run that opens at a recorded moment", () => {
     async function answering() {
       const page = temporary();
       const [update, crashed] = [await new Scripted().seek("", 77), await new Scripted().seek("", 78)];
-      const answer = { command: crash, commands: [{ n: 0, at: 77, command: crash }], update: crashed };
+      const answer = { command: crash, recording: { commands: [{ n: 0, at: 77, command: crash }] }, update: crashed };
       const opened = page.player.openAt({ spec: LAB_SPEC, speed: 1, commands: [], update, answer } as never);
       return { ...page, opened };
     }
@@ -978,7 +978,12 @@ describe("a run that opens at a recorded moment", () => {
     it("shows that at once, and does not send its command", async () => {
       const { player, coordinator, opened, read } = await answering();
       void player.dispatch(crash);
-      expect(read()).toMatchObject({ view: { at: 78 }, isEdited: true, actionTimes: [78] });
+      expect(read()).toMatchObject({
+        view: { at: 78 },
+        isEdited: true,
+        actionTimes: [78],
+        recording: { commands: [{ command: crash }] },
+      });
       await opened;
       expect(coordinator.asked).toEqual(["open temporary.1"]);
     });

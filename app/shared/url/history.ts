@@ -11,6 +11,8 @@ export interface HistoryEntry {
   readonly depth?: number;
   /** On a story page: the reader's position and actions. */
   readonly place?: unknown;
+  /** The actions whose result a still has shown, until the live page has repeated them. */
+  readonly stillActions?: unknown;
 }
 
 export function currentEntry(): HistoryEntry {

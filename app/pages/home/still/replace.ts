@@ -1,11 +1,16 @@
 /** Replaces a still with the live page, and repeats there what the user has done. Nothing is painted in between. */
 import { flushSync } from "react-dom";
+import { currentEntry, updateEntry } from "../../../shared/url/history.ts";
 import { type Action, actionsOn, findControl, keepingFocus } from "./controls.ts";
 
 export function replaceStill(root: HTMLElement, render: () => void): void {
+  const beforeReload = currentEntry().stillActions as readonly Action[] | undefined;
+  const actions = actionsOn(root);
+  if (beforeReload !== undefined) updateEntry({ stillActions: undefined });
   keepingFocus(root, () => {
     flushSync(render);
-    for (const action of actionsOn(root)) flushSync(() => repeat(action, findControl(root, action.control)));
+    for (const action of actions.length > 0 ? actions : (beforeReload ?? []))
+      flushSync(() => repeat(action, findControl(root, action.control)));
   });
 }
 

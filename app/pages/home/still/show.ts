@@ -1,4 +1,5 @@
 /** Puts a still on the page, and notes what the user does with it until the live page replaces it. */
+import { updateEntry } from "../../../shared/url/history.ts";
 import { withAppearance } from "../../../shared/url/location.ts";
 import { actionsOn, idOf, keepingFocus, noteAction } from "./controls.ts";
 
@@ -14,9 +15,11 @@ export function showStill(root: HTMLElement, opening: string, crashed: string | 
     if (event.detail > 1 || control.matches("[aria-disabled=true], [aria-busy=true]")) return;
     const isFirst = actionsOn(root).length === 0;
     noteAction(root, { does: "click", control: idOf(root, control) });
-    if (isFirst && crashed !== undefined && "crashes" in control.dataset)
+    if (isFirst && crashed !== undefined && "crashes" in control.dataset) {
+      // A command that the page has shown survives a reload.
+      updateEntry({ stillActions: actionsOn(root) });
       keepingFocus(root, () => draw(root, crashed, onClick));
-    else control.setAttribute("aria-busy", "true");
+    } else control.setAttribute("aria-busy", "true");
     news.textContent = [...root.querySelectorAll("[data-news]")].map(({ textContent }) => textContent).join(" ");
   };
   root.replaceChildren(document.createElement("div"), news);
