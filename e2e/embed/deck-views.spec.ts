@@ -76,6 +76,8 @@ test("a story goes on playing after the phone is turned", async ({ page, hosts }
   await page.setViewportSize(LANDSCAPE);
   await page.goto(`${deckOf(hosts, builtIn("figure-8"))}#/1`);
   await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", "1");
+  // The frame draws its first scene before the deck has connected to it, and has made a fragment of each scene.
+  await expect(page.locator(".lockstep-scene")).toHaveCount(builtIn("figure-8").stops - 1);
   for (const viewport of [PORTRAIT, LANDSCAPE, PORTRAIT]) {
     await page.setViewportSize(viewport);
     await expect(page.locator(".scroll-page")).toHaveCount(viewport === PORTRAIT ? 3 : 0);
