@@ -50,6 +50,8 @@ export type RedisEvent =
     };
 
 export type SentinelEvent =
+  /** A restarted sentinel has found the result of a failover in its configuration file. */
+  | { readonly type: "sentinel-loaded"; readonly primary: ProcessId }
   | { readonly type: "sentinel-down"; readonly server: ProcessId; readonly silentMs: number }
   | { readonly type: "sentinel-up"; readonly server: ProcessId }
   | {

@@ -3,14 +3,19 @@
  * and reconfigures the others. A returning primary becomes a replica and discards its unreplicated writes, which is how
  * an acknowledged lock is lost.
  *
+ * The sentinel saves each new primary in its configuration file before it announces the switch, and starts from that
+ * file after a restart. A real sentinel also saves the replicas that it has discovered and its epochs. This one is given
+ * every server, and has no other sentinel to compare epochs with.
+ *
  * Real sentinels vote first; this one acts as if its quorum were 1. Clients can use `SENTINEL get-master-addr-by-name
  * NAME` and subscribe to `+switch-master`.
  */
 import { present } from "../../../base/assert.ts";
-import { type Micros, SECOND } from "../../../base/units.ts";
+import { type Micros, MS } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import {
   type ConnectionId,
+  type DiskFile,
   type Env,
   type Out,
   predates,
@@ -18,7 +23,7 @@ import {
   type ProcessInput,
   type Stamp,
 } from "../../../sim/process.ts";
-import { lower } from "./bytes.ts";
+import { arrayToBytes, bytesToArray, lower } from "./bytes.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint, type RedisTicket } from "./client.ts";
 import type { RedisPeer } from "./config.ts";
 import type { SentinelEvent } from "./events.ts";
@@ -29,14 +34,15 @@ export interface SentinelConfig {
   /** The primary's service name, which clients use to look up its address. */
   readonly name: string;
   readonly servers: readonly RedisPeer[];
+  /** The primary until the first failover. */
   readonly primary: ProcessId;
   /** Silence after which the primary counts as down (down-after-milliseconds). */
   readonly downAfter: Micros;
-  /** The interval between polls of each server. */
-  readonly period: Micros;
 }
 
-export const SENTINEL_PERIOD: Micros = SECOND;
+/** The interval between polls of each server. */
+const SENTINEL_PERIOD: Micros = 100 * MS;
+const CONFIG_FILE = "sentinel.conf";
 const CHANNEL = "+switch-master";
 
 interface ServerStatus {
@@ -53,8 +59,11 @@ interface State {
   primary: ProcessId;
   askAt: Micros;
   seen: Map<ProcessId, ServerStatus>;
-  /** The promotion in progress. No other decision is made until its reply arrives. */
-  promoting: { readonly server: ProcessId; readonly ticket: RedisTicket } | null;
+  /**
+   * The promotion in progress. It waits for the reply with this ticket, and then, without a ticket, for the fsync of the
+   * configuration file. No other decision is made meanwhile.
+   */
+  promoting: { readonly server: ProcessId; readonly ticket: RedisTicket | null } | null;
   /** Whether `sentinel-gave-up` has been emitted. It is not repeated until a replica has been found to promote. */
   gaveUp: boolean;
   listeners: ConnectionId[];
@@ -92,7 +101,8 @@ export class Sentinel implements Process {
 
   step(input: ProcessInput, stamp: Stamp): void {
     this.#now = stamp.awake;
-    if (input.type === "boot") return this.#boot(input.incarnation);
+    if (input.type === "boot") return this.#boot(input.incarnation, input.files);
+    if (input.type === "synced") this.#switchTo(present(this.#state.promoting, "a promotion to save").server);
     if (input.type === "received" && this.#onClientCommand(input.connection, input.data)) return;
     if (input.type === "closed") {
       const { connection } = input;
@@ -123,22 +133,23 @@ export class Sentinel implements Process {
     for (const [server, saved] of conns) this.#conn(server).restore(saved);
   }
 
-  #boot(incarnation: number): void {
+  #boot(incarnation: number, files: readonly DiskFile[]): void {
     this.#state.incarnation = incarnation;
+    this.#loadPrimary(files);
     this.#makeConns();
     for (const { id } of this.#config.servers) {
       this.#state.seen.set(id, { heardAt: this.#now, down: false, role: null, follows: null, offset: 0 });
       this.#conn(id).open(this.#now);
     }
-    this.#state.askAt = this.#now + this.#config.period;
+    this.#state.askAt = this.#now + SENTINEL_PERIOD;
   }
 
   #makeConns(): void {
-    const { period, servers } = this.#config;
+    const timing = { timeout: 2 * SENTINEL_PERIOD, reconnectAfter: SENTINEL_PERIOD };
     this.#conns = new Map(
-      servers.map(({ id }) => {
+      this.#config.servers.map(({ id }) => {
         const name = `${this.#env.id}/${this.#state.incarnation}/${id}`;
-        return [id, new RedisConn({ name, timeout: 2 * period, reconnectAfter: period }, id, this.#out)];
+        return [id, new RedisConn({ name, ...timing }, id, this.#out)];
       }),
     );
   }
@@ -158,10 +169,37 @@ export class Sentinel implements Process {
     );
   }
 
+  // ── the configuration file ──
+
+  #monitorLine(server: ProcessId): string {
+    const { host, port } = this.#peer(server);
+    return `sentinel monitor ${this.#config.name} ${host} ${port} 1`;
+  }
+
+  /**
+   * Redis replaces its file with a rename, which the simulated disk lacks. So each primary is appended, and the last
+   * complete line counts. The line break comes first, so that a torn write cannot spoil the next line.
+   */
+  #savePrimary(server: ProcessId): void {
+    this.#state.promoting = { server, ticket: null };
+    this.#out.append(CONFIG_FILE, bytesToArray(`\n${this.#monitorLine(server)}`));
+    this.#out.sync(0);
+  }
+
+  #loadPrimary(files: readonly DiskFile[]): void {
+    const file = files.find(({ name }) => name === CONFIG_FILE);
+    const lines = file === undefined ? [] : arrayToBytes(file.bytes).split("\n");
+    const saved = lines.flatMap((line) => this.#config.servers.filter(({ id }) => line === this.#monitorLine(id)));
+    const primary = saved.at(-1)?.id;
+    if (primary === undefined) return;
+    this.#state.primary = primary;
+    this.#emit?.({ type: "sentinel-loaded", primary });
+  }
+
   // ── watching ──
 
   #pollServers(): void {
-    this.#state.askAt = this.#now + this.#config.period;
+    this.#state.askAt = this.#now + SENTINEL_PERIOD;
     for (const conn of this.#conns.values()) if (conn.isOpen) conn.call(["INFO", "replication"], this.#now);
   }
 
@@ -169,8 +207,9 @@ export class Sentinel implements Process {
     const { promoting } = this.#state;
     if (event.type === "connected") return void this.#conn(server).call(["INFO", "replication"], this.#now);
     if (promoting?.server === server && "ticket" in event && event.ticket === promoting.ticket) {
-      this.#state.promoting = null;
-      if (event.type === "reply" && event.reply.type === "status") this.#switchTo(server);
+      if (event.type !== "reply" || event.reply.type !== "status") this.#state.promoting = null;
+      else if (predates(13, this.#env)) this.#switchTo(server);
+      else this.#savePrimary(server);
       return;
     }
     if (event.type !== "reply" || event.reply.type !== "bulk") return;
@@ -186,6 +225,8 @@ export class Sentinel implements Process {
   #reconfigureReplica(server: ProcessId, { role, follows }: ServerStatus): void {
     const { primary, promoting } = this.#state;
     if (server === primary || promoting !== null || this.#seen(primary).down) return;
+    // A sentinel that has just restarted does not know yet whether its primary is still there.
+    if (this.#seen(primary).role !== "master" && !predates(13, this.#env)) return;
     const { host, port } = this.#peer(primary);
     const isRight = role === "slave" && follows?.host === host && follows.port === port;
     if (!isRight) this.#conn(server).call(["REPLICAOF", host, String(port)], this.#now);
@@ -202,12 +243,17 @@ export class Sentinel implements Process {
     if (this.#seen(primary).down && promoting === null) this.#promote();
   }
 
+  /**
+   * Like Redis Sentinel, it falls back on a server that already acts as a primary. That is a former primary, or a replica
+   * whose promotion was cut short by the sentinel's crash or by a lost reply.
+   */
   #promote(): void {
     const candidates = [...this.#state.seen]
-      .filter(([server, { down, role }]) => server !== this.#state.primary && !down && role === "slave")
-      .filter(([server]) => this.#conn(server).isOpen)
+      .filter(([server, { down }]) => server !== this.#state.primary && !down && this.#conn(server).isOpen)
       .sort(([, a], [, b]) => b.offset - a.offset);
-    const best = candidates[0];
+    const replica = candidates.find(([, { role }]) => role === "slave");
+    const fallback = predates(13, this.#env) ? undefined : candidates.find(([, { role }]) => role === "master");
+    const best = replica ?? fallback;
     if (best === undefined) {
       if (!this.#state.gaveUp) this.#emit?.({ type: "sentinel-gave-up", why: "no-replica" });
       this.#state.gaveUp = true;
@@ -222,6 +268,7 @@ export class Sentinel implements Process {
   #switchTo(server: ProcessId): void {
     const from = this.#state.primary;
     this.#state.primary = server;
+    this.#state.promoting = null;
     this.#state.seen.set(server, { ...this.#seen(server), role: "master", follows: null });
     this.#emit?.({ type: "sentinel-switch", from, to: server, offset: this.#seen(server).offset });
     const [old, next] = [this.#peer(from), this.#peer(server)];

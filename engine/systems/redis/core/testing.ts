@@ -10,7 +10,7 @@ import { type ConnEvent, DEFAULT_CONN, RedisConn, type RedisConnCheckpoint } fro
 import type { RedisPeer, RedisServerConfig } from "./config.ts";
 import type { RedisEvent, SentinelEvent } from "./events.ts";
 import type { RedisReply } from "./reply.ts";
-import { Sentinel, SENTINEL_PERIOD, type SentinelConfig } from "./sentinel.ts";
+import { Sentinel, type SentinelConfig } from "./sentinel.ts";
 import { RedisServer } from "./server.ts";
 
 const CLIENT = "client" as ProcessId;
@@ -101,7 +101,7 @@ export class RedisTestbed {
     if (downAfter !== undefined) {
       const spec: RedisSpec = {
         type: "redis-sentinel",
-        config: { name: "mymaster", servers: peers, primary, downAfter, period: SENTINEL_PERIOD },
+        config: { name: "mymaster", servers: peers, primary, downAfter },
       };
       specs.push({ id: SENTINEL, kind: "client", present: true, config: spec });
     }
