@@ -42,6 +42,10 @@ export class ServerProcess {
       throw new Error(`${program} did not start`);
   }
 
+  get isRunning(): boolean {
+    return this.#child !== null;
+  }
+
   signal(signal: NodeJS.Signals): void {
     this.#child?.kill(signal);
   }

@@ -2,23 +2,48 @@
  * Starts a real redis-server on loopback, and connects to it with a minimal RESP2 client. Bytes are held as strings.
  */
 import { Buffer } from "node:buffer";
+import { writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
+import { join } from "node:path";
 import { encodeCommand } from "../../../systems/redis/core/bytes.ts";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
 import type { RedisReply } from "../../../systems/redis/core/reply.ts";
 import type { ServerProcess } from "../../server-process.ts";
 import type { Installed } from "../real-system.ts";
+import { SERVICE } from "./trace.ts";
 
 const ANSWER_WITHIN_MS = 10_000;
 
 export function startServer(server: ServerProcess, { path }: Installed, options: readonly string[]): Promise<void> {
-  const place = ["--bind", "127.0.0.1", "--port", String(server.port), "--dir", server.folder];
   const own = ["--save", "", "--enable-debug-command", "local", "--repl-diskless-sync-delay", "0"];
-  return server.start(path, [...place, ...own, ...options], (port) =>
-    ask(port, ["PING"]).then(
-      (reply) => reply?.type === "status",
-      () => false,
-    ),
+  return server.start(path, [...placeOf(server), ...own, ...options], answersPing);
+}
+
+/** Writes the file that the sentinel starts from, and rewrites as it learns. Its quorum is 1. */
+export function configureSentinel(sentinel: ServerProcess, primary: ServerProcess, downAfterMs: number): void {
+  const lines = [
+    `sentinel monitor ${SERVICE} 127.0.0.1 ${primary.port} 1`,
+    `sentinel down-after-milliseconds ${SERVICE} ${downAfterMs}`,
+  ];
+  writeFileSync(configFileOf(sentinel), `${lines.join("\n")}\n`);
+}
+
+export function startSentinel(sentinel: ServerProcess, { path }: Installed): Promise<void> {
+  return sentinel.start(path, [configFileOf(sentinel), "--sentinel", ...placeOf(sentinel)], answersPing);
+}
+
+function configFileOf({ folder }: ServerProcess): string {
+  return join(folder, "sentinel.conf");
+}
+
+function placeOf({ port, folder }: ServerProcess): readonly string[] {
+  return ["--bind", "127.0.0.1", "--port", String(port), "--dir", folder];
+}
+
+function answersPing(port: number): Promise<boolean> {
+  return ask(port, ["PING"]).then(
+    (reply) => reply?.type === "status",
+    () => false,
   );
 }
 

@@ -5,13 +5,27 @@ import { pause, until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
 import type { TraceLine } from "../trace-lines.ts";
-import { ask, RealRedisConnection, startServer } from "./real-server.ts";
-import { ClientIds, matches, readable, readablePush, type RedisLine, toBytes } from "./trace.ts";
+import { ask, configureSentinel, RealRedisConnection, startSentinel, startServer } from "./real-server.ts";
+import {
+  ASK_FOR_PRIMARY,
+  ClientIds,
+  isSettled,
+  matches,
+  portIn,
+  readable,
+  readablePush,
+  type RedisLine,
+  SENTINEL,
+  SERVICE,
+  toBytes,
+} from "./trace.ts";
 
 const PUSH_WITHIN_MS = 3_000;
 /** A blocked client gets no sign that the server has read its command. */
 const SETTLE_MS = 100;
 const SYNC_WITHIN_MS = 20_000;
+/** A sentinel asks for INFO only every 10 s, and may need two answers before it reconfigures a server. */
+const SENTINEL_WITHIN_MS = 60_000;
 
 export async function recordTrace(installed: Installed, program: readonly TraceLine[]): Promise<readonly TraceLine[]> {
   const recorder = new Recorder(installed);
@@ -42,6 +56,7 @@ class Recorder {
     if (line.op === "cmd") return [await this.#command(line)];
     if (line.op === "push" || line.op === "nopush") return this.#pushes(line.op, line.conn);
     if (line.op === "replies") return [await this.#takeReplies(line.conn)];
+    if (line.op === "primary") return [{ op: "primary", node: await this.#primary() }];
     await this.#runControlStep(line);
     return [line];
   }
@@ -56,7 +71,12 @@ class Recorder {
       case "case":
         this.#options = line.conf ?? [];
         return startServer(await this.#server("main"), this.#installed, this.#options);
+      case "sentinel":
+        return this.#sentinel(line.downAfterMs);
+      case "settle":
+        return this.#awaitSettled();
       case "restart":
+        if (line.node === SENTINEL) return startSentinel(await this.#server(SENTINEL), this.#installed);
         return startServer(await this.#server(line.node), this.#installed, this.#options);
       case "node":
         return this.#replica(await this.#server(line.node), await this.#server(line.replicaof));
@@ -123,6 +143,42 @@ class Recorder {
     const isInStep = async (): Promise<boolean> =>
       JSON.stringify(await ask(server.port, ["ROLE"])).includes('"connected"');
     if (!(await until(isInStep, SYNC_WITHIN_MS))) throw new Error("the replica did not catch up in time");
+  }
+
+  /** Starts the sentinel, and waits until it has heard from every replica. */
+  async #sentinel(downAfterMs: number): Promise<void> {
+    const sentinel = await this.#server(SENTINEL);
+    configureSentinel(sentinel, await this.#server("main"), downAfterMs);
+    await startSentinel(sentinel, this.#installed);
+    const knowsAll = async (): Promise<boolean> => {
+      const replicas = JSON.stringify(await ask(sentinel.port, ["SENTINEL", "replicas", SERVICE]));
+      // A replica's `master-link-status` is "ok" only after its first reply to INFO.
+      return replicas.split('"ok"').length === this.#running().length;
+    };
+    if (!(await until(knowsAll, SENTINEL_WITHIN_MS))) throw new Error("the sentinel did not find the replicas in time");
+  }
+
+  async #primaryPort(): Promise<number | null> {
+    return portIn(await ask((await this.#server(SENTINEL)).port, ASK_FOR_PRIMARY));
+  }
+
+  async #primary(): Promise<string | undefined> {
+    const port = await this.#primaryPort();
+    return [...this.#servers].find(([, server]) => server.port === port)?.[0];
+  }
+
+  async #awaitSettled(): Promise<void> {
+    const allSettled = async (): Promise<boolean> => {
+      const primary = await this.#primaryPort();
+      const roles = this.#running().map(async ({ port }) => [port, await ask(port, ["ROLE"])] as const);
+      return isSettled(primary, new Map(await Promise.all(roles)));
+    };
+    if (!(await until(allSettled, SENTINEL_WITHIN_MS))) throw new Error("the servers did not settle in time");
+  }
+
+  /** The running servers, without the sentinel. */
+  #running(): readonly ServerProcess[] {
+    return [...this.#servers].flatMap(([name, server]) => (name !== SENTINEL && server.isRunning ? server : []));
   }
 
   async #server(name: string): Promise<ServerProcess> {

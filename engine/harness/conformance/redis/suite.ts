@@ -78,6 +78,15 @@ function replayLine(testbed: TraceTestbed, ids: ClientIds, line: RedisLine): str
     case "node":
       testbed.node(line.node, line.replicaof);
       return null;
+    case "sentinel":
+      testbed.sentinel(line.downAfterMs);
+      return null;
+    case "settle":
+      return testbed.awaitSettled() ? null : `the servers do not all follow the sentinel's ${testbed.primary()}`;
+    case "primary": {
+      const got = testbed.primary();
+      return got === line.node ? null : `the sentinel names\n  expected ${line.node}\n  got      ${got}`;
+    }
     case "cut":
       testbed.cut(line.node);
       return null;

@@ -25,10 +25,14 @@ import type { RedisPeer, RedisServerConfig } from "../../../systems/redis/core/c
 import type { ClientCommand, Push, RedisServerMessage } from "../../../systems/redis/core/protocol.ts";
 import { NEWEST } from "../../../systems/redis/core/releases.ts";
 import type { RedisReply } from "../../../systems/redis/core/reply.ts";
+import { Sentinel } from "../../../systems/redis/core/sentinel.ts";
 import { RedisServer } from "../../../systems/redis/core/server.ts";
+import { ASK_FOR_PRIMARY, isSettled, portIn, SENTINEL, SERVICE } from "./trace.ts";
 
 /** The limit for one reply, in virtual time. */
 const ANSWER_WITHIN: Micros = 3_600 * SECOND;
+const SETTLED_WITHIN: Micros = 60 * SECOND;
+const SETTLED_POLL_MS = 10;
 const PORT = 6_379;
 const CLIENT = "client" as ProcessId;
 
@@ -128,6 +132,7 @@ export class TraceTestbed {
   readonly #names = new Map<string, ConnectionId>();
   readonly #connections = new Map<ConnectionId, Connection>();
   #count = 0;
+  #downAfter: Micros = 0;
 
   /** @param nodes every server that the trace uses */
   constructor(options: readonly string[], nodes: readonly string[], release: string = NEWEST) {
@@ -140,7 +145,7 @@ export class TraceTestbed {
     this.#host = new InlineHost((one, env) => this.#build(one.id, env));
     const config = {
       seed: 1,
-      processes: [...ids.map((id) => spec(id, id === "main")), spec(CLIENT, true)],
+      processes: [...ids.map((id) => spec(id, id === "main")), spec(CLIENT, true), spec(SENTINEL as ProcessId, false)],
       network: { latencyMin: 0, latencyMax: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
       disk: { fsyncMin: 0, fsyncMax: 0, tornWrites: false },
       settings: { preVote: false, checkQuorum: false, readOnly: "safe" as const, broken: [] },
@@ -230,6 +235,33 @@ export class TraceTestbed {
     this.#until(() => this.#roleOf(name) === "connected");
   }
 
+  /** Starts a sentinel that monitors the main server. */
+  sentinel(downAfterMs: number): void {
+    this.#downAfter = downAfterMs * MS;
+    this.#execute({ type: "spawn", process: SENTINEL as ProcessId });
+    this.#settle();
+  }
+
+  /** The node that the sentinel names as the primary. */
+  primary(): string | undefined {
+    const port = portIn(this.#ask(SENTINEL, ASK_FOR_PRIMARY));
+    return this.#peers.find((peer) => peer.port === port)?.id;
+  }
+
+  /**
+   * Advances time until the sentinel's primary acts as one, and all other running servers replicate from it.
+   *
+   * @returns whether that happened in time
+   */
+  awaitSettled(): boolean {
+    const running = this.#peers.filter(({ id }) => this.#isRunning(id));
+    for (const end = this.now + SETTLED_WITHIN; this.now < end; this.sleep(SETTLED_POLL_MS)) {
+      const primary = portIn(this.#ask(SENTINEL, ASK_FOR_PRIMARY));
+      if (isSettled(primary, new Map(running.map(({ id, port }) => [port, this.#ask(id, ["ROLE"])])))) return true;
+    }
+    return false;
+  }
+
   /** Disconnects a replica as the recorder does, by pointing it at a server that does not exist. */
   cut(name: string): void {
     this.#ask(name, ["REPLICAOF", "127.0.0.1", "1"]);
@@ -245,7 +277,7 @@ export class TraceTestbed {
   restart(name: string): void {
     const id = name as ProcessId;
     this.#configs.set(id, { replicaOf: null, peers: this.#peers, options: this.#options });
-    this.#execute({ type: "crash", process: id });
+    if (this.#isRunning(id)) this.#execute({ type: "crash", process: id });
     this.#execute({ type: "restart", process: id });
     this.#settle();
     this.#ask(name, ["PING"]);
@@ -255,6 +287,10 @@ export class TraceTestbed {
 
   #build(id: ProcessId, env: Env): Process {
     if (id === CLIENT) return new ClientProcess(env.out, this.#connections);
+    if (id === SENTINEL) {
+      const primary = "main" as ProcessId;
+      return new Sentinel({ name: SERVICE, servers: this.#peers, primary, downAfter: this.#downAfter }, env);
+    }
     const files = this.#files.get(id) ?? new Map<string, Uint8Array>();
     this.#files.set(id, files);
     return new PersistentServer(
@@ -262,6 +298,10 @@ export class TraceTestbed {
       env,
       files,
     );
+  }
+
+  #isRunning(id: ProcessId): boolean {
+    return this.#sim.living().some((spec) => spec.id === id);
   }
 
   #execute(command: Parameters<Simulator["command"]>[0]): void {

@@ -16,11 +16,38 @@ export type RedisLine = { readonly i: number } & (
   | { readonly op: "nopush"; readonly conn: string }
   | { readonly op: "close"; readonly conn: string }
   | { readonly op: "node"; readonly node: string; readonly replicaof: string }
+  | { readonly op: "sentinel"; readonly downAfterMs: number }
+  | { readonly op: "settle" }
+  | { readonly op: "primary"; readonly node: string }
   | { readonly op: "cut"; readonly node: string; readonly from: string }
   | { readonly op: "kill"; readonly node: string }
   | { readonly op: "restart"; readonly node: string }
   | { readonly op: "note"; readonly text: string }
 );
+
+/** The sentinel's name as a node, which `kill` and `restart` take. */
+export const SENTINEL = "sentinel";
+export const SERVICE = "mymaster";
+export const ASK_FOR_PRIMARY: readonly string[] = ["SENTINEL", "get-master-addr-by-name", SERVICE];
+
+/** The port in the reply to `ASK_FOR_PRIMARY`. */
+export function portIn(reply: RedisReply | null): number | null {
+  const port = reply?.type === "array" ? reply.items[1] : null;
+  return port?.type === "bulk" ? Number(port.value) : null;
+}
+
+/**
+ * Whether the primary runs and acts as one, and all other running servers are its connected replicas.
+ *
+ * @param roles each running server's reply to ROLE, by its port
+ */
+export function isSettled(primary: number | null, roles: ReadonlyMap<number, RedisReply | null>): boolean {
+  if (primary === null || !roles.has(primary)) return false;
+  return [...roles].every(([port, role]) => {
+    const [name, , follows, link] = role?.type === "array" ? role.items.map((one) => "value" in one && one.value) : [];
+    return port === primary ? name === "master" : follows === primary && link === "connected";
+  });
+}
 
 export function toBytes(text: string): string {
   return Buffer.from(text, "utf8").toString("latin1");
