@@ -22,3 +22,14 @@ for (const path of [...STAGES.map((id) => `story/${id}/index.html`), "story/whol
     const position = page.getByRole("slider").first();
     await expect(position).not.toHaveValue(await position.inputValue());
   });
+
+for (const path of ["/story/pause-open-write/", "/?story=pause-open-write"])
+  test(`${path} requests its replay without waiting for its scripts, and only once`, async ({ page }) => {
+    const replays: string[] = [];
+    page.on("request", (request) => request.url().includes("/replays/") && replays.push(request.url()));
+    const requested = page.waitForRequest(/\/replays\//);
+    await page.route(/\/assets\/.*\.js$/, (route) => requested.then(() => route.continue()));
+    await page.goto(path, { waitUntil: "commit" });
+    await expect(page.locator("[aria-live]").first()).toContainText("Scene 1:");
+    expect(replays).toEqual([expect.stringContaining("/replays/pause-open-write.js")]);
+  });

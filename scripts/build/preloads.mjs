@@ -40,7 +40,10 @@ export async function withPreloads(index, manifest) {
     const stills = isStillName(name) ? { version, name, windows: windowsToDraw(name) } : undefined;
     return [name, { files, engine, stills }];
   });
+  /** @type {typeof import("../../engine/story/catalog.ts")} */
+  const { NARRATED_STORIES } = await importSource("engine/story/catalog.ts");
   const data = {
+    replays: { ids: NARRATED_STORIES.map(({ id }) => id), query: replayQuery() },
     scripts: [...index.matchAll(PRELOAD_TAG)].map(([, href = ""]) => href),
     routes: { ...Object.fromEntries(openings), story: { files: filesBeyond(index, manifest, [STORY_CHUNK]) } },
   };
@@ -54,7 +57,7 @@ export async function withPreloads(index, manifest) {
 
 /**
  * The replay, the stages and the words that each lesson's first picture waits for. The page's own scripts contain the
- * first lesson's replay, the drawing and the English words.
+ * drawing and the English words.
  *
  * @param {string} template
  * @param {import("vite").Manifest} manifest
@@ -68,12 +71,12 @@ export async function lessonPreloads(template, manifest, replays) {
   const { storyPath } = await importSource("app/shared/url/site.ts");
   const query = replayQuery();
   return new Map(
-    replays.flatMap(({ story }, i) => {
-      const replay = i === 0 ? [] : [`replays/${story.id}.js${query}`];
+    replays.flatMap(({ story }) => {
+      const replay = `replays/${story.id}.js${query}`;
       const stages = allLayersOf(story).flatMap((layers) => (layers === "drawing" ? [] : LAYER_VIEWS[layers]));
       return Object.entries(LESSON_WORDS).map(([lang, words]) => [
         storyPath(story.id, lang),
-        [...replay, ...filesBeyond(template, manifest, [...stages, ...words])],
+        [replay, ...filesBeyond(template, manifest, [...stages, ...words])],
       ]);
     }),
   );

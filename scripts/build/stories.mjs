@@ -42,7 +42,26 @@ export async function buildSliders(job) {
 function writeReplays({ out, files }, replays) {
   write(join(out, "replays.json"), JSON.stringify(replays));
   for (const replay of replays)
-    write(join(files, `replays/${replay.story.id}.js`), `export default ${literal(replay)};`);
+    write(join(files, `replays/${replay.story.id}.js`), `export default ${packedLiteral(replay)};`);
+}
+
+/**
+ * An expression for the story and its replay. Heartbeats and timer resets are periodic, so the differences between
+ * their times compress much better than the times.
+ *
+ * @param {import("./story-data.ts").BuiltReplay} built
+ */
+function packedLiteral({ story, replay }) {
+  const messages = replay.messages.map((sent, i, all) => ({ ...sent, at: sent.at - (all[i - 1]?.at ?? 0) }));
+  const servers = replay.servers.map((server) => ({
+    ...server,
+    timer: server.timer.map(([at, span], i, all) => [at - (all[i - 1]?.[0] ?? 0), span]),
+  }));
+  return `((built) => {
+    built.replay.messages.reduce((at, sent) => (sent.at += at), 0);
+    for (const { timer } of built.replay.servers) timer.reduce((at, reset) => (reset[0] += at), 0);
+    return built;
+  })(${literal({ story, replay: { ...replay, messages, servers } })})`;
 }
 
 /**

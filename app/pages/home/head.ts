@@ -4,7 +4,7 @@
  */
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { parseParams } from "../../shared/url/location.ts";
-import { isHomeUrl } from "../../shared/url/site.ts";
+import { isHomeUrl, routeOf } from "../../shared/url/site.ts";
 import { loadRun } from "../sandbox/saved-runs.ts";
 import { firstNameInUrl } from "./first/name.ts";
 import { type FirstName, sandboxRoute } from "./first/route.ts";
@@ -23,6 +23,8 @@ interface RouteFiles {
 export interface HeadData {
   /** The scripts of every route. */
   readonly scripts: readonly string[];
+  /** The stories that have a file in `replays/`, and the query of those files' URLs. */
+  readonly replays: { readonly ids: readonly string[]; readonly query: string };
   readonly routes: Readonly<Record<FirstName | "home" | "story", RouteFiles>>;
 }
 
@@ -34,7 +36,7 @@ function startsAtOpening(): boolean {
   return history.state === null && (first === undefined ? isHomeUrl() : loadRun(SLOTS[first]) === null);
 }
 
-const { scripts, routes }: HeadData = JSON.parse(document.querySelector("#files")?.textContent ?? "");
+const { scripts, replays, routes }: HeadData = JSON.parse(document.querySelector("#files")?.textContent ?? "");
 const query = parseParams(location.search);
 const route = isHomeUrl() ? "home" : query.has("story") ? "story" : sandboxRoute(query);
 const { files = [], engine = [], stills } = route === undefined ? {} : routes[route];
@@ -47,4 +49,6 @@ currentTheme();
 if (isOpening && stills !== undefined) loadStill(stills, sheets).catch(() => null);
 for (const sheet of sheets) preload(sheet);
 const requested = [...scripts, ...files.filter((file) => !isSheet(file))].map(preload);
+const opened = route === "story" ? routeOf(query, replays.ids, undefined) : undefined;
+if (opened?.page === "story") preload(`./replays/${opened.id}.js${replays.query}`);
 if (isOpening) preloadAfter(requested, engine);
