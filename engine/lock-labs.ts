@@ -1,18 +1,16 @@
 /** Engine entry point for the lock labs. The app loads it when it shows one. */
 export {
-  checkLab,
   formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
   LAB_SYSTEMS,
   type LabClientSpec,
   type LabConfig,
-  type LabProblem,
-  labProblem,
   optionsOf,
   serverOptionsOf,
   releaseOf,
 } from "./labs/config.ts";
+export { checkLab, type LabProblem, labProblem } from "./labs/validation.ts";
 export { COMPARISONS, type Comparison } from "./labs/compare.ts";
 export { DECLARED, backingSystemOf } from "./labs/catalog.ts";
 export {

@@ -3,7 +3,8 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_CASES } from "./all-cases.ts";
 import { declarationOf, SYSTEM_BY_PROGRAM } from "./catalog.ts";
-import { checkLab, type LabConfig, paramsOf } from "./config.ts";
+import { type LabConfig, paramsOf } from "./config.ts";
+import { checkLab } from "./validation.ts";
 import { PROGRAMS } from "./systems.ts";
 
 const LAB = (LAB_CASES[0] as { readonly lab: LabConfig }).lab;

@@ -5,7 +5,8 @@ import { SECOND } from "../base/units.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 import { LAB_CASES } from "./all-cases.ts";
 import { declarationOf, DECLARED, isLock } from "./catalog.ts";
-import { checkLab, type LabConfig, paramsOf, programOf, serversLabel } from "./config.ts";
+import { type LabConfig, paramsOf, programOf, serversLabel } from "./config.ts";
+import { checkLab } from "./validation.ts";
 import { fieldsOf, overridesOf, without, withParams, withProgram, withServers } from "./form.ts";
 import { labOf, who } from "./stories/parts.ts";
 

@@ -3,7 +3,8 @@
  * needs more than the register.
  */
 import { pictureOfLock } from "../labs/catalog.ts";
-import { assertLab, clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
+import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
+import { assertLab } from "../labs/validation.ts";
 import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
 import { systemOf } from "../labs/systems.ts";

@@ -1,6 +1,7 @@
 /** Follows a lock lab for the checkers, with its complete history. */
 import type { Micros } from "../base/units.ts";
-import { assertLab, clientIds, type LabConfig } from "../labs/config.ts";
+import { clientIds, type LabConfig } from "../labs/config.ts";
+import { assertLab } from "../labs/validation.ts";
 import { LabFold, WHOLE_HISTORY } from "../labs/fold/fold.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";

@@ -5,7 +5,8 @@
 import { present } from "../../../base/assert.ts";
 import { rngFor } from "../../../base/rng.ts";
 import { goalOf, isLock } from "../../../labs/catalog.ts";
-import { assertLab, type Fencing, fencingOf, usesCounter, withFencing } from "../../../labs/config.ts";
+import { type Fencing, fencingOf, usesCounter, withFencing } from "../../../labs/config.ts";
+import { assertLab } from "../../../labs/validation.ts";
 import { isHolderShown } from "../../../labs/own/source.ts";
 import type { RunSpec } from "../../../scenario/config.ts";
 import type { SystemRegistry } from "../../../scenario/registry.ts";
