@@ -9,8 +9,8 @@ import { card } from "./picture.ts";
 test.use({ viewport: { width: 1440, height: 800 }, contextOptions: { reducedMotion: "reduce" } });
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const title = (page: Page) => page.locator("main [role=status] h2");
-const detail = (page: Page) => page.locator("main [role=status] h2 + p");
+const title = (page: Page) => page.locator("main [data-headline] h2");
+const detail = (page: Page) => page.locator("main [data-headline] h2 + p");
 const steps = (page: Page) => page.locator("[data-chain] li");
 
 const WATCHED = "run etcd services=off; at 4; type watch greeting; at 5; type put greeting hello; at 6";

@@ -10,7 +10,8 @@ test.use({ viewport: { width: 1366, height: 700 } });
 const ENGINE = /worker-program/;
 const INTRODUCTION = /A simulated etcd cluster|一个模拟的 etcd 集群/;
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const headline = (page: Page) => page.getByRole("status").filter({ has: page.getByRole("heading") });
+const headline = (page: Page) => page.locator("[data-headline]");
+const announcement = (page: Page) => page.locator("[data-announcements]");
 
 /** @returns a function that lets the engine's download finish */
 async function openWithoutEngine(page: Page) {
@@ -28,15 +29,16 @@ test("a crash before the engine shows at once, takes effect once, and is answere
   const engines: string[] = [];
   page.on("request", (request) => ENGINE.test(request.url()) && engines.push(request.url()));
   const arrive = await openWithoutEngine(page);
-  await expect(headline(page)).toHaveAttribute("aria-live", "off");
+  await expect(announcement(page)).toBeEmpty();
   await button(page, "Crash the leader").click();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   await expect(headline(page)).toContainText("The cluster has no leader.");
+  await expect(announcement(page)).toContainText("The cluster has no leader.");
   await expect(page.getByText("Simulation starting…")).toBeVisible();
   await page.keyboard.press("l");
   arrive();
   await expect(headline(page)).toContainText(/is elected for term 2\. A still holds the lock/);
-  await expect(headline(page)).toHaveAttribute("aria-live", "polite");
+  await expect(announcement(page)).toContainText("leads term 2.");
   await expect(page.getByText(/already/)).toHaveCount(0);
   expect(engines).toEqual([expect.stringMatching(/program-etcd-(?!console)/)]);
   await page.reload();

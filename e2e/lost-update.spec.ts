@@ -27,5 +27,5 @@ test("five offered clicks lose an update, and then fencing refuses the same writ
   await counter.getByRole("button", { name: "Go back and fence writes" }).click();
   await expect(counter).toHaveAttribute("data-incident", "refused");
   await expect(counter.locator("[data-fate=refused]").getByText(/^token/)).toHaveText(lost);
-  await expect(page.getByRole("status").first()).toContainText(/refused [A-C]’s write/);
+  await expect(page.locator("[data-headline]")).toContainText(/refused [A-C]’s write/);
 });

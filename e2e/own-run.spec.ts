@@ -17,7 +17,7 @@ test("a crash is narrated and announced; a scene seeks to its time; a disabled r
   await expect.poll(() => virtualTime(page)).toBe(0.214);
   await member(page, "n5").click();
   await press(page, "Play");
-  await expect(page.locator("main > [aria-live]")).toHaveText(/^\d+\. n[1-4] leads term 2\.$/);
+  await expect(page.locator("[data-announcements]")).toHaveText(/n[1-4] leads term 2\.$/);
   await press(page, /^3 You crashed n5\./);
   await expect(leader(page)).toHaveCount(0);
   await expect(page.getByRole("button", { name: "What if n5 had not crashed?" })).toBeVisible();

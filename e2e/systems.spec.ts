@@ -12,7 +12,7 @@ import { card, expectKeys } from "./picture.ts";
 test.use({ viewport: { width: 1366, height: 700 } });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
-const headline = (page: Page) => page.getByRole("status").filter({ has: page.getByRole("heading") });
+const headline = (page: Page) => page.locator("[data-headline]");
 const SLOW = { timeout: 45_000 };
 
 async function crashBeforeCopy(page: Page): Promise<void> {

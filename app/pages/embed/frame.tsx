@@ -85,15 +85,21 @@ export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, ha
 
 export function Stopped({
   why,
+  verdict,
   children,
 }: {
   readonly why: PauseReason | "chapter" | null;
+  /** A live run announces its own events, so its verdict stays outside this live region. */
+  readonly verdict?: ReactNode;
   readonly children?: ReactNode;
 }) {
   const pausedBy = useFrame((frame) => frame.pausedBy);
   return (
-    <p className={css["stopped"]} aria-live="polite">
-      {useEmbedStrings().stopped[pausedBy ?? why ?? ""]} {children}
+    <p className={css["stopped"]}>
+      <span aria-live="polite">
+        {useEmbedStrings().stopped[pausedBy ?? why ?? ""]} {children}
+      </span>
+      {verdict && <b>{verdict}</b>}
     </p>
   );
 }

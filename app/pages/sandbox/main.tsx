@@ -22,7 +22,6 @@ import { useSession } from "./session.ts";
 
 const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
 const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
-const Announcer = lazyPanel(() => import("../../views/live/panels/scenes/announcer.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const BranchesDialog = lazyPanel(() => import("../../features/branches/dialog.tsx"));
 
@@ -94,7 +93,6 @@ export function Main({ plain, loading, tools, show }: Props) {
         {viewIn}
       </LiveFrame>
       <div className={css["emergency"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
-      {isStarting ? null : <Announcer />}
       {compared === undefined ? null : <BranchesDialog compared={compared} />}
     </main>
   );

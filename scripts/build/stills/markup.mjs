@@ -5,7 +5,7 @@ export const LEADER = "[data-member][data-look=leader]";
 const CRASHES_LEADER = `${LEADER}, [data-fault][data-look=solid]`;
 
 /** A screen reader hears the headline after a click, and then that the simulation is starting. */
-const NEWS = "[role=status]:has(> h2), [data-control] section [role=status]";
+const NEWS = "[data-headline], [data-control] section [role=status]";
 
 /** Nothing opens a still's menus, and its markup is downloaded before anything else. */
 const UNSEEN = "details > div, select, label.sr-only";

@@ -55,7 +55,7 @@ function Violation({ violation }: { readonly violation: ViolationView }) {
   }, []);
   const section = NAMES.find((name) => name === violation.rule);
   return (
-    <div ref={shown} className={css["violation"]} role="status">
+    <div ref={shown} className={css["violation"]}>
       <p>
         <i className={css["dot"]} data-broken="" aria-hidden />
         <b>{section === undefined ? violation.rule : language.text(`check.${section}`)}</b>{" "}

@@ -36,12 +36,7 @@ export default function LatestEvents({ showsRaft }: { readonly showsRaft: boolea
   const note = latest !== undefined && latest.at >= origin ? latest : undefined;
   const idle = isRaftStarting ? messages.latestRaftStart : messages.latestNone;
   return (
-    <section
-      className={css["latest"]}
-      aria-label={messages.latestLabel}
-      aria-live={playing ? "off" : "polite"}
-      data-broken={shown === null ? undefined : ""}
-    >
+    <section className={css["latest"]} aria-label={messages.latestLabel} data-broken={shown === null ? undefined : ""}>
       {shown !== null ? (
         <p>
           <time>{number((shown.at - origin) / SECOND, 3)}</time>

@@ -7,6 +7,7 @@ import { type FrameProps, HeadlineRow } from "../stack/picture/headline-row.tsx"
 
 export function PlainHeadline({ headline, ...frame }: FrameProps & { readonly headline: Headline }) {
   const { question, label } = useSuggestion() ?? {};
-  const text = { ...stated(headline, useLang()), isAlarm: headline.topic === "alarm" };
+  const { topic } = headline;
+  const text = { ...stated(headline, useLang()), isAlarm: topic === "alarm", ...(topic && { topic }) };
   return <HeadlineRow {...frame} {...{ text, question }} suggestion={label} />;
 }

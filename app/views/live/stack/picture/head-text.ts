@@ -17,7 +17,7 @@ export interface HeadFacts {
   readonly headline: Headline;
 }
 
-export interface HeadText extends FollowedText {
+export interface HeadText extends FollowedText, Pick<Headline, "topic"> {
   readonly isAlarm?: boolean;
   /** The stages are the steps of this chain. */
   readonly chain?: Chain;
@@ -48,7 +48,7 @@ export function headText(facts: HeadFacts, note: StepNote | null, language: Lang
 function usualText({ layers: { model }, chain, incident, headline }: HeadFacts, { lang }: Language): HeadText {
   const { topic, isReason = false } = headline;
   const isAlarm = topic === "alarm" || (topic === "lock" && model.cards.some(({ card }) => card.isTrue === false));
-  const text = { ...stated(headline, lang), isAlarm };
+  const text = { ...stated(headline, lang), isAlarm, ...(topic && { topic }) };
   if (incident !== null) return { ...text, stages: stepsOf(incident) };
   if (chain === null) return text;
   const stages = statedSteps(headline, chain, model.steps);

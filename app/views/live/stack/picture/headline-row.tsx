@@ -2,13 +2,12 @@
 import type { ComponentProps, ReactNode } from "react";
 import type { Question } from "../../../../../engine/explain.ts";
 import { useLang } from "../../../../i18n/store.ts";
-import { useRunState } from "../../../../playback/live/use.ts";
-import { politenessOf } from "../../../../playback/store/selectors.ts";
 import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { flag, rem } from "../../../stage/stack/picture/style.ts";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { Steps } from "../../../stage/stack/steps.tsx";
 import { WhyButton } from "../../../why-button/why-button.tsx";
+import { Announcements } from "../../announcements/region.tsx";
 import type { HeadText } from "./head-text.ts";
 import { headlineFace } from "./headline-face.ts";
 import css from "./headline.module.css";
@@ -46,7 +45,6 @@ export function HeadlineRow({ text, question, suggestion, actions = [], ...frame
   const { title, detail, stages, chain, entry, isAlarm, isReason = false } = text;
   const { title: titleSize, line: size } = measures;
   const lang = useLang();
-  const politeness = useRunState(politenessOf);
   const face = headlineFace(useRuler(), text, {
     measures: offered?.isTall ? { ...measures, hasTallAside: true } : measures,
     width,
@@ -63,7 +61,7 @@ export function HeadlineRow({ text, question, suggestion, actions = [], ...frame
       data-own-row={flag(face.hasActionRow)}
       data-reason={flag(isReason)}
     >
-      <div role="status" aria-live={politeness}>
+      <div data-headline="">
         <h2
           style={{ fontSize: rem(face.title.type.size), maxWidth: rem(face.title.room), "--size": rem(titleSize) }}
           title={title}
@@ -79,6 +77,7 @@ export function HeadlineRow({ text, question, suggestion, actions = [], ...frame
           {detail}
         </p>
       </div>
+      <Announcements headline={text} />
       {face.steps && (
         <div className={css["steps"]}>
           <Steps

@@ -1,0 +1,53 @@
+/** Watches a live run and its headline, and writes each announcement into the live region. */
+import { useEffect, useEffectEvent, useState } from "react";
+import { useLanguage } from "../../../i18n/use-text.ts";
+import type { LivePlayback } from "../../../playback/live/controls.ts";
+import { isSteppedByLines } from "../../../playback/live/line-steps.ts";
+import { useThrottledView } from "../../../playback/live/use-throttled.ts";
+import { usePlayer, useRunState } from "../../../playback/live/use.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
+import { useStepNote } from "../debugger/step-note.ts";
+import { announce, type Heard, type Moment } from "./announce.ts";
+
+/** A browser passes on only the last of several quick changes, so the news of a playing run is collected for this long. */
+const COLLECTED_MS = 500;
+
+/** This outlives the component, so that a switch between two views of a run repeats nothing. */
+const heardFrom = new WeakMap<LivePlayback, Heard>();
+
+export default function Announcer({ headline }: Pick<Moment, "headline">) {
+  const player = usePlayer();
+  const language = useLanguage();
+  // The headline is made from this view too, so an event and its headline arrive together.
+  const view = useThrottledView();
+  const playing = useRunState((state) => state.playing);
+  const lastStep = useRunState((state) => state.lastStep);
+  const clientStep = useStepNote();
+  const [latest, setLatest] = useState({ serial: 0, text: "" });
+
+  const update = useEffectEvent((): void => {
+    const state = readRunState(player.runId);
+    const isInDebugger = lastStep !== undefined && isSteppedByLines(player, lastStep.kind);
+    const moment = { state, view, headline, clientStep, isInDebugger };
+    const { text, heard } = announce(heardFrom.get(player), moment, language);
+    heardFrom.set(player, heard);
+    if (text !== "") setLatest(({ serial }) => ({ serial: serial + 1, text }));
+  });
+
+  useEffect(() => {
+    update();
+    if (!playing) return undefined;
+    const timer = setInterval(update, COLLECTED_MS);
+    return () => clearInterval(timer);
+  }, [playing]);
+
+  // One action changes several stores, so this waits until all of them have rendered.
+  useEffect(() => {
+    if (playing) return undefined;
+    const timer = setTimeout(update);
+    return () => clearTimeout(timer);
+  }, [playing, view, lastStep, clientStep, headline.title, headline.detail]);
+
+  // A new element is announced even if it has the words of the one before it.
+  return <p key={latest.serial}>{latest.text}</p>;
+}
