@@ -1,7 +1,7 @@
 /** A slider with its coloured track, and the sentence that states the outcome of the run on screen. */
 import { useId } from "react";
 import { useStore } from "zustand";
-import { present, SECOND } from "../../../engine/index.ts";
+import { isEqual, present, SECOND } from "../../../engine/index.ts";
 import type { ControlValue, ScriptedStory } from "../../../engine/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
@@ -29,7 +29,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
   const { label } = present(values[index], "a value");
   const last = values.length - 1;
   const zones = zonesOf(player.story, values);
-  const legend = zones.filter((zone) => zone === zones.find(({ title }) => title[0] === zone.title[0]));
+  const legend = zones.filter((zone) => zone === zones.find(({ title }) => isEqual(title, zone.title)));
   const onLanes = (seconds: number): string => `${(100 * (seconds * SECOND - from)) / (to - from)}%`;
   const place = (i: number): string => `${(100 * Math.max(0, Math.min(last, i))) / last}%`;
   return (
@@ -85,7 +85,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
 
 /** The stretches of the track that have one outcome. */
 function zonesOf({ script: { scenes } }: ScriptedStory, values: readonly ControlValue[]) {
-  const starts = [...values.keys()].filter((i) => scenes[i]?.title[0] !== scenes[i - 1]?.title[0]);
+  const starts = [...values.keys()].filter((i) => !isEqual(scenes[i]?.title, scenes[i - 1]?.title));
   return starts.map((first, i) => ({
     first,
     last: (starts[i + 1] ?? values.length) - 1,

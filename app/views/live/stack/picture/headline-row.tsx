@@ -6,6 +6,7 @@ import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
 import { flag, rem } from "../../../stage/stack/picture/style.ts";
 import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
 import { Steps } from "../../../stage/stack/steps.tsx";
+import { MESSAGES as WHY_MESSAGES } from "../../../why-button/messages.ts";
 import { WhyButton } from "../../../why-button/why-button.tsx";
 import { Announcements } from "../../announcements/region.tsx";
 import type { HeadText } from "./head-text.ts";
@@ -48,7 +49,7 @@ export function HeadlineRow({ text, question, suggestion, actions = [], ...frame
   const face = headlineFace(useRuler(), text, {
     measures: offered?.isTall ? { ...measures, hasTallAside: true } : measures,
     width,
-    actions: canAct ? ["Why?", ...actions.map(({ children }) => children)] : [],
+    actions: canAct ? [WHY_MESSAGES[lang].why, ...actions.map(({ children }) => children)] : [],
     suggestion: suggestion ?? "",
     asideWidth: offered?.width ?? null,
   });
