@@ -110,16 +110,16 @@ for (const [name, where, width, height, lang, font] of CASES)
   });
 
 test.describe(() => {
-  test.use({ hasInter: false, viewport: { width: 1440, height: 800 } });
-  test("the picture measures its texts again when a font has loaded", async ({ page }) => {
-    await page.goto(`/#${await linkTo("rest")}`);
+  test.use({ hasInter: true, viewport: { width: 1440, height: 800 } });
+  test("the picture measures its texts again when a font has loaded, without the fonts' events", async ({ page }) => {
+    await page.addInitScript("document.fonts.addEventListener = () => {}");
+    let arrive = (): void => undefined;
+    const late = new Promise<void>((resolve) => (arrive = resolve));
+    await page.route(/inter\.woff2/, (route) => late.then(() => route.continue()));
+    await page.goto(`/#${await linkTo("rest")}`, { waitUntil: "commit" });
     const heading = page.locator("[data-text]", { hasText: "has its own log" });
     const before = (await heading.boundingBox())!.width;
-    await page.evaluate(async () => {
-      const face = new FontFace("Inter", "url(inter.woff2)", { weight: "400 700" });
-      FontFaceSet.prototype.add.call(document.fonts, face);
-      await face.load();
-    });
+    arrive();
     await expect.poll(async () => (await heading.boundingBox())!.width).toBeLessThan(0.97 * before);
   });
 });

@@ -32,7 +32,10 @@ export function installBrowser(query, sheets, first) {
   let screen = first;
   const page = parseHTML('<!doctype html><html><head></head><body><div id="root"></div></body></html>');
   const { document, Element, HTMLElement, SVGElement, HTMLIFrameElement, Text } = page;
-  const fonts = new EventTarget();
+  /** @type {(value?: unknown) => void} */
+  let onNewFont = ignore;
+  // This face never finishes, so the page waits for each change of the font.
+  const fonts = [{ status: "loading", load: () => new Promise((resolve) => (onNewFont = resolve)) }];
   /** @type {Set<(entries: readonly unknown[]) => void>} */
   const onResize = new Set();
   const listeners = { addEventListener: ignore, removeEventListener: ignore };
@@ -109,7 +112,7 @@ export function installBrowser(query, sheets, first) {
   return (next) => {
     const isNewFont = next.font !== screen.font;
     screen = next;
-    if (isNewFont) fonts.dispatchEvent(new Event("loadingdone"));
+    if (isNewFont) onNewFont();
     for (const listener of onResize) listener([]);
   };
 }

@@ -17,7 +17,8 @@ function pageRuler(): Ruler {
   const context = new OffscreenCanvas(1, 1).getContext("2d");
   const body = getComputedStyle(document.body);
   const families = { text: body.fontFamily, mono: body.getPropertyValue("--mono") };
-  document.fonts.addEventListener("loadingdone", forgetWidths);
+  // The page's head has added its font by now. Safari before 26.2 fires no event when that has loaded.
+  for (const face of document.fonts) if (face.status !== "loaded") face.load().then(forgetWidths, () => null);
   return new Ruler((text, { weight = 400, isMono }) => {
     if (context === null) return text.length;
     context.font = `${weight} ${SIZE_MEASURED}px ${isMono ? families.mono : families.text}`;
