@@ -1,5 +1,6 @@
 import { DropdownMenu as Radix } from "radix-ui";
 import { type ReactNode, useId } from "react";
+import { anchorStyle } from "./anchor.ts";
 import css from "./controls.module.css";
 import { portalContainer } from "./landmark.ts";
 
@@ -43,7 +44,7 @@ export function MenuAt({ label, title, about, entries, x, y, width = 1, byKey, o
   return (
     <Radix.Root open onOpenChange={(open) => (open ? undefined : onClose())} modal={false}>
       <Radix.Trigger asChild>
-        <span aria-hidden style={{ position: "fixed", left: x, top: y, width, height: 1 }} />
+        <span aria-hidden style={anchorStyle(x, y, width)} />
       </Radix.Trigger>
       <Radix.Portal container={portalContainer()}>
         <Radix.Content

@@ -1,5 +1,6 @@
 import { Popover as Radix } from "radix-ui";
 import type { ReactNode } from "react";
+import { anchorStyle } from "./anchor.ts";
 import css from "./controls.module.css";
 import { useReturnFocus } from "./focus.ts";
 import { portalContainer } from "./landmark.ts";
@@ -18,7 +19,7 @@ export function PopoverAt({ label, x, y, onClose, children }: Props) {
   return (
     <Radix.Root open onOpenChange={(open) => (open ? undefined : onClose())}>
       <Radix.Anchor asChild>
-        <span aria-hidden style={{ position: "fixed", left: x, top: y, width: 1, height: 1 }} />
+        <span aria-hidden style={anchorStyle(x, y)} />
       </Radix.Anchor>
       <Radix.Portal container={portalContainer()}>
         <Radix.Content className={css["popover"]} aria-label={label} sideOffset={14} collisionPadding={8}>
