@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { SECOND, type StepKind } from "../../../../engine/index.ts";
+import { SECOND } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { stepBy } from "../../../playback/live/line-steps.ts";
@@ -27,8 +27,7 @@ import css from "./transport.module.css";
 const FRACTIONS: Readonly<Record<string, string>> = { 0.001: "1/1000", 0.01: "1/100", 0.0333: "1/30", 0.1: "1/10" };
 
 /** The playback controls: play, pause, step and speed, with the current time. */
-export function Transport() {
-  const { text } = useLanguage();
+export function Transport({ hasSteps }: { readonly hasSteps: boolean }) {
   const messages = useMessages(TIMELINE_MESSAGES);
   const player = usePlayer();
   const playing = useRunState((state) => state.playing);
@@ -38,8 +37,6 @@ export function Transport() {
   const past = useRunState((state) => inPast(state) && !isStepping(state));
   const hasStopped = useRunState(hasStoppedItself);
   const isStarting = useRunState(awaitsEngine);
-  const kind = useStepKind();
-  const stepName = (step: StepKind): string => text(`transport.step.${stepKey(step)}`);
   const speedText = (value: Speed): string =>
     typeof value === "string" ? messages.speedName[value] : messages.speedTimes(FRACTIONS[value] ?? value);
   const pace = speedChange === null || past ? null : messages.speedChange[speedChange];
@@ -62,22 +59,7 @@ export function Transport() {
       >
         <Icon name={playing ? "pause" : "play"} />
       </Button>
-      <Button
-        square
-        disabled={!open}
-        aria-label={messages.back(stepName(kind))}
-        onClick={() => void stepBy(player, kind, "back")}
-      >
-        <Icon name="back" />
-      </Button>
-      <Button
-        square
-        disabled={!open}
-        aria-label={messages.forward(stepName(kind))}
-        onClick={() => void stepBy(player, kind, "forward")}
-      >
-        <Icon name="forward" />
-      </Button>
+      {hasSteps && <StepButtons isInRow />}
       <div className={css["time"]} data-paced={pace === null ? undefined : ""}>
         <Clock />
         <Masked text={pace ?? speedText(speed)}>{choice}</Masked>
@@ -90,6 +72,29 @@ export function Transport() {
       )}
     </section>
   );
+}
+
+/** In the row of playback controls they are icons, and in a list they show their names. */
+export function StepButtons({ isInRow = false }: { readonly isInRow?: boolean }) {
+  const { text } = useLanguage();
+  const messages = useMessages(TIMELINE_MESSAGES);
+  const player = usePlayer();
+  const open = useRunState((state) => state.status === "open");
+  const kind = useStepKind();
+  return (["back", "forward"] as const).map((direction) => {
+    const name = messages[direction](text(`transport.step.${stepKey(kind)}`));
+    return (
+      <Button
+        key={direction}
+        square={isInRow}
+        disabled={!open}
+        aria-label={name}
+        onClick={() => void stepBy(player, kind, direction)}
+      >
+        {isInRow ? <Icon name={direction} /> : name}
+      </Button>
+    );
+  });
 }
 
 function speedNamed(value: string): Speed {
