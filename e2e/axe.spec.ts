@@ -39,7 +39,7 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
       test.slow();
       await page.emulateMedia({ reducedMotion });
       await page.setViewportSize({ width: lang === "en" ? 1_280 : 360, height: 800 });
-      await page.goto(`/?sandbox=${subject}&speed=1&theme=${theme}&lang=${lang}`);
+      await page.goto(`/?sandbox=${subject}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
       await expect(page.locator("[data-member][data-look=leader]")).toBeVisible();
       await page
         .getByRole("region", { name: /^(Playback|播放控制)$/ })

@@ -16,7 +16,7 @@ for (const [sandbox, limit, primary, settled] of [
 ] as const)
   test(`${sandbox} opens with at most ${limit} controls, and one primary button`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 700 });
-    await page.goto(`/?sandbox=${sandbox}`);
+    await page.goto(`/?sandbox=${sandbox}&autoplay=1`);
     await expect(page.getByText(settled).first()).toBeVisible();
     const count = await page
       .locator(CONTROLS)
@@ -75,7 +75,7 @@ for (const [sandbox, steps] of Object.entries(EXERCISES))
     }, async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height });
-      await page.goto(`/?sandbox=${sandbox}`);
+      await page.goto(`/?sandbox=${sandbox}&autoplay=1`);
       await expect(leader(page)).toHaveCount(1);
       const playback = page.getByRole("region", { name: "Playback" });
       let first: string[] | undefined;

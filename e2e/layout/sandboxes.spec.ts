@@ -33,7 +33,7 @@ async function choose(page: Page, id: string, entry: string): Promise<void> {
 /** Each journey calls `check` whenever it has paused at a moment of interest. */
 const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => Promise<void>) => Promise<void>>> = {
   async raft(page, check) {
-    await openCluster(page);
+    await openCluster(page, { autoplay: "1" });
     await member(page, "n1").click();
     await press(page, "Write x=1");
     // If one candidate lacked the entry, the election would go differently.
@@ -54,7 +54,7 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await check("partitioned");
   },
   async etcd(page, check) {
-    await page.goto("/?sandbox=etcd&speed=10");
+    await page.goto("/?sandbox=etcd&speed=10&autoplay=1");
     await expect(page.getByText("deleted at revision").first()).toBeVisible();
     await pause(page);
     await check("after a lease expired");
@@ -63,7 +63,7 @@ const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => 
     await check("without a leader");
   },
   async locks(page, check) {
-    await page.goto("/?sandbox=locks");
+    await page.goto("/?sandbox=locks&autoplay=1");
     await press(page, "Pause A just before its write");
     await expect(page.getByText("A is paused before its write.")).toBeVisible();
     await setSpeed(page, "10");

@@ -4,6 +4,7 @@ import { isControl } from "../../playback/replay/controls.ts";
 import { hasChallenge } from "../../shared/link/body-kind.ts";
 import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
+import { prefersStill } from "../../shared/ui/use-media.ts";
 import { applyAppearance } from "./appearance.ts";
 import { drawUnseen } from "./draw-unseen.ts";
 import { claimSlot, waitForQuiet } from "./engine-slot.ts";
@@ -152,7 +153,7 @@ async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   }
   if (!hasScenes) await waitForQuiet();
   if (!isUntouched()) return;
-  const plays = when === "now" || (when === "visible" && !matchMedia("(prefers-reduced-motion: reduce)").matches);
+  const plays = when === "now" || (when === "visible" && !prefersStill());
   if (plays && !show.about().isChallenge) return await play();
   await draw();
 }

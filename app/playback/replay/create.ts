@@ -1,4 +1,5 @@
 import type { Compute, StoryBundle } from "../playback.ts";
+import { prefersStill } from "../../shared/ui/use-media.ts";
 import type { ReplayOptions, ReplayPlayback } from "./controls.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 
@@ -14,7 +15,7 @@ export function createReplayPlayback(
 const FRAME_SECONDS_MAX = 0.25;
 
 export function defaultOptions(): ReplayOptions {
-  return { autoplay: !matchMedia("(prefers-reduced-motion: reduce)").matches };
+  return { autoplay: !prefersStill() };
 }
 
 /** Drives a player from animation frames, which are requested only while it plays. */

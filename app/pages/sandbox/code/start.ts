@@ -3,6 +3,7 @@ import { present, type RunSpec } from "../../../../engine/index.ts";
 import { backingSystemOf, type LabConfig } from "../../../../engine/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { prepareProgram } from "../../failures/program.ts";
+import { prefersStill } from "../../../shared/ui/use-media.ts";
 import { drafts } from "./drafts.ts";
 
 const FILES = import.meta.glob<string>("../../../../engine/labs/own/starting-points/*.txt", {
@@ -41,7 +42,7 @@ export async function play(player: LivePlayback, spec: RunSpec): Promise<void> {
   if (!(await player.restart(spec))) return;
   // No client moves during the servers' warm-up.
   await player.runTo(spec.config.lab?.warmUp ?? 0);
-  player.play();
+  if (!prefersStill()) player.play();
 }
 
 /**

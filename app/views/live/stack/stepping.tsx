@@ -7,6 +7,7 @@ import { startStepping } from "../../../playback/live/stack.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { isStepping } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
+import { prefersStill } from "../../../shared/ui/use-media.ts";
 import { useStepNote } from "../debugger/step-note.ts";
 import { stepText } from "./choices.ts";
 import { CONTROL_MESSAGES } from "./messages.ts";
@@ -19,7 +20,7 @@ function withSession(
 }
 
 export function stepOf(player: LivePlayback, id: ProcessId): void {
-  const isSlow = !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const isSlow = !prefersStill();
   withSession(player, ({ stepRequest }) => stepRequest(player, id, isSlow));
 }
 

@@ -3,14 +3,14 @@ import { isInSlowMotion } from "../../../../playback/live/picture.ts";
 import { useRunState } from "../../../../playback/live/use.ts";
 import type { RunState } from "../../../../playback/store/run-state.ts";
 import { isMoving, isStepping, shownView } from "../../../../playback/store/selectors.ts";
-import { useMedia } from "../../../../shared/ui/use-media.ts";
+import { REDUCED_MOTION, useMedia } from "../../../../shared/ui/use-media.ts";
 import { lastAction } from "../../../../shared/view/last-action.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
 import { type Chain, currentStep, isFleeting, lastMove } from "../../../stage/stack/chain.ts";
 import { type Hop, shownHops } from "../../../stage/stack/hops.ts";
 import type { LayerProps } from "../use-layers.ts";
 
-export const usePrefersStill = (): boolean => useMedia("(prefers-reduced-motion: reduce)");
+export const usePrefersStill = (): boolean => useMedia(REDUCED_MOTION);
 
 /** The last step, while the run still stands where that step left it, or is showing it. A fault ends that. */
 export function noteIn(state: RunState, note: StepNote | null): StepNote | null {

@@ -6,7 +6,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import { languageOf } from "../../../../i18n/language.ts";
 import { captionTime, type ReplayState } from "../../../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
-import { useMedia } from "../../../../shared/ui/use-media.ts";
+import { REDUCED_MOTION, useMedia } from "../../../../shared/ui/use-media.ts";
 import { laneIds } from "../../../../shared/view/facts.ts";
 import { deltasUpTo, viewAt } from "../../../../shared/view/replayed.ts";
 import { clickLabel, clickOn, targetIn } from "../../../stage/faults.ts";
@@ -95,7 +95,7 @@ function StoryPicture<Drawn extends Scene>({ room, sceneAt, ownLayers }: Props<D
   const motion = useReplayMotion();
   const slot = use(StepsSlot);
   const hasHops = useReplayState(({ replay }) => replay.views?.hasHops === true);
-  const isAnimated = !useMedia("(prefers-reduced-motion: reduce)") && hasHops;
+  const isAnimated = !useMedia(REDUCED_MOTION) && hasHops;
   useReplayState(({ replay }) => replay);
   useReplayState((state) => occasionOf(state, isAnimated));
   const { state } = player;
