@@ -31,6 +31,7 @@ test("eight clicks show two holders on Redis, and one under the same fault on et
   await expect(headline(page)).toContainText(/both think.*said OK to A before n2 had the key/, SLOW);
   await expect(button(page, "Play")).toBeVisible();
   await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(2);
+  await expect(button(page, "Restart n1")).toBeVisible();
 
   await pickLock(page, "Fair lock");
   await crashBeforeCopy(page);
@@ -48,9 +49,11 @@ test("eight clicks show two holders on Redis, and one under the same fault on et
 
 test("Redis has its own offer, menus, following and steps", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.setViewportSize({ width: 1366, height: 800 });
   await page.goto(`/#${await linkAfter("run program=redis-timestamp-mended; at 2; crash n1; at 3")}`);
   await expect(headline(page)).toContainText("The copy had arrived in time");
   await expect(button(page, "Crash before the copy")).toBeVisible();
+  await expect(button(page, "Restart n1")).toBeVisible();
   await expectKeys(page, /holder, until 8\.0 s, A’s clock 3\.0 s/);
   await page.locator("[data-log=n2] [data-entry]").first().click();
   await expect(headline(page)).toContainText(/SETNX A, on n1 and n2\. SETNX lock \d+/);

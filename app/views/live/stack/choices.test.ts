@@ -26,6 +26,7 @@ describe("the fault buttons", () => {
   it.each([
     ["at 2", []],
     ["at 2; cut-one-way n1 n2", ["Heal"]],
+    ["at 2; cut n1 n2 n3; crash n1", ["Restart n1", "Heal"]],
     ["at 2; crash n1; pause n3 A; cut B n2", ["Heal", "Resume A", "Restart n1", "Resume n3"]],
   ])("after “%s”, the repairs are %j", async (script, labels) => {
     const { view } = await ScriptedRun.of(`run; ${script}`);

@@ -25,7 +25,7 @@ export interface ToolNeeds {
 const ALL_FROM = { playing: 1240, stepping: 1300 };
 const TWO_FROM = { page: 700, embed: 800 };
 const THREE_FROM = { stack: 960, register: 860 };
-const TWO_OFFERS_FROM = 1400;
+const TWO_OFFERS_FROM = { usual: 1400, afterLuck: 1340 };
 
 /** Below this width, the bar has smaller buttons, and an offer takes the place of the list of branches. */
 export const AMPLE_FROM = ALL_FROM.playing;
@@ -62,7 +62,7 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
 /** The next step towards a lost update, the crash before the copy, or a repair by its place among the repairs. */
 export type MomentOffer = "guide" | "beforeCopy" | number;
 
-/** An invitation to lose an update gives way to a repair, but the later steps of that path come first. */
+/** An invitation to a further fault gives way to a repair, but the later steps towards a lost update come first. */
 export function placeOffers(
   { width, isStepping, hasOwnRow }: ToolNeeds,
   repairs: number,
@@ -71,7 +71,8 @@ export function placeOffers(
 ): Record<"row" | "menu", MomentOffer[]> {
   const all: MomentOffer[] = Array.from({ length: repairs }, (_, place) => place);
   if (guide !== null) all.splice(guide === "invites" ? 1 : 0, 0, "guide");
-  if (wasLucky) all.unshift("beforeCopy");
-  const places = hasOwnRow === true || (width >= TWO_OFFERS_FROM && !isStepping) ? 2 : 1;
+  if (wasLucky) all.splice(all.indexOf(0) + 1, 0, "beforeCopy");
+  const isWide = width >= TWO_OFFERS_FROM[wasLucky ? "afterLuck" : "usual"];
+  const places = hasOwnRow === true || (isWide && !isStepping) ? 2 : 1;
   return { row: all.slice(0, places), menu: all.slice(places) };
 }

@@ -129,3 +129,13 @@ it.each([
     menu,
   });
 });
+
+it.each([
+  [1366, [0, "beforeCopy"], []],
+  [360, [0], ["beforeCopy"]],
+] as const)("at %i px, the crash before the copy leaves the restart its place", (width, row, menu) => {
+  expect(placeOffers({ width, isStepping: false, hasLock: true, isEmbed: false }, 1, null, true)).toEqual({
+    row,
+    menu,
+  });
+});
