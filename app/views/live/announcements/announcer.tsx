@@ -35,18 +35,15 @@ export default function Announcer({ headline }: Pick<Moment, "headline">) {
   });
 
   useEffect(() => {
-    update();
-    if (!playing) return undefined;
-    const timer = setInterval(update, COLLECTED_MS);
+    const timer = playing ? setInterval(update, COLLECTED_MS) : undefined;
     return () => clearInterval(timer);
   }, [playing]);
 
-  // One action changes several stores, so this waits until all of them have rendered.
+  // A first look, and each change of a paused run, need no collecting. They only wait until all stores have rendered.
   useEffect(() => {
-    if (playing) return undefined;
-    const timer = setTimeout(update);
+    const timer = playing && heardFrom.has(player) ? undefined : setTimeout(update);
     return () => clearTimeout(timer);
-  }, [playing, view, lastStep, clientStep, headline.title, headline.detail]);
+  });
 
   // A new element is announced even if it has the words of the one before it.
   return <p key={latest.serial}>{latest.text}</p>;
