@@ -19,7 +19,7 @@ test("a crash in the story empties Raft's memory and spares the WAL; a phone ope
 });
 
 test("a member in the sandbox gets its store back when it restarts", async ({ page }) => {
-  await page.goto("/?sandbox=etcd");
+  await page.goto("/?sandbox=etcd&autoplay=1");
   await openPanel(page, "Members");
   await expect(part(page, "n1", "MVCC store")).toContainText("version");
   await inside(page, "n1").getByRole("button", { name: "Crash" }).click();

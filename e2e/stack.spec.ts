@@ -36,7 +36,7 @@ test("the lock survives the leader's crash, and nothing scrolls or moves", { tag
 test("stepping lets C win although A started first", { tag: "@quick" }, async ({ page }) => {
   // At Auto speed, each step would travel for seconds.
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("/?story=lock-queue&stack");
+  await page.goto("/?story=lock-queue&stack&autoplay=1");
   await expectKeys(page, /A’s key: holder.*B’s key.*C’s key/);
   await button(page, "Step through it").click();
   await button(page, "Step A").click();

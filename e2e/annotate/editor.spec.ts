@@ -126,7 +126,7 @@ test("without storage the editor works, and says that the draft is not saved", a
         },
       });
   });
-  await page.goto("/?sandbox=etcd");
+  await page.goto("/?sandbox=etcd&autoplay=1");
   await expect(page.locator("[data-look=leader]")).toBeVisible();
   await chooseInMenu(page, "Annotate");
   await page.getByLabel("Your title").fill("Mine");
