@@ -19,7 +19,7 @@ const MESSAGES = defineMessages({
     leaderPaused: (leader: string) => `The leader, ${leader}, is paused`,
     alone: (leader: string, term: number) => `${leader} leads term ${term}, but has lost quorum`,
     majorityDown: (up: number, members: number, needed: number) =>
-      `No quorum: ${up} of ${members} are up, ${needed} ${needed === 1 ? "is" : "are"} needed`,
+      `No quorum: ${up} of ${members} ${up === 1 ? "is" : "are"} up, ${needed} ${needed === 1 ? "is" : "are"} needed`,
     majorityApart: (needed: number, members: number) => `No quorum: no ${needed} of ${members} can reach each other`,
     split: (groups: string) => `partition ${groups}`,
     joint: (outgoing: string, voters: string) => `joint configuration: ${outgoing} → ${voters}`,

@@ -101,7 +101,7 @@ export const HEADLINE_RULES: Rules = [
   [/(n\d) asks for (pre-)?votes(?: for term \d+)?/, (facts, id, pre) => inRole(facts, `${pre}candidate`).includes(id)],
   [/(\d) candidates ask for votes/, (facts, count) => inRole(facts, "candidate").length === Number(count)],
   [
-    /No quorum: (\d) of (\d) are up, (\d) (?:is|are) needed/,
+    /No quorum: (\d) of (\d) (?:is|are) up, (\d) (?:is|are) needed/,
     (facts, up, all, needed) => hasNoQuorum(facts) && areUp(facts, up, all) && isHalfAndOne(needed, all),
   ],
   [
