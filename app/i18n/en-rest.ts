@@ -349,7 +349,7 @@ export const enRest = {
   "violation.one-leader-commits": "{older} can still commit in term {olderTerm}, while {newer} leads term {newerTerm}.",
   "violation.quorum-overlap": "{process} leads term {term} by the votes of {granted}; the voters are {voters}.",
   "violation.quorum-overlap.plain":
-    "{process} treats the entry at {entry} as committed, but only {durable} have it on disk. The voters are {voters}.",
+    "{process} treats the entry at {entry} as committed, but it is on disk only on {durable}. The voters are {voters}.",
   "violation.only-voters-stand": "{process} became {role}, and the voters are {voters}.",
   "violation.configuration-agrees":
     "{process} has a different configuration from members that applied the same entries.",

@@ -27,7 +27,7 @@ export const EN = {
   },
   allSame: (all: number) => `All ${count(all)} messages are the same, to the microsecond.`,
   someSame: (same: number, all: number, from: string) =>
-    `${count(same)} of ${count(all)} messages are the same, to the microsecond. The first that differs is sent at ${from}.`,
+    `${count(same)} of ${count(all)} messages ${same === 1 ? "is" : "are"} the same, to the microsecond. The first that differs is sent at ${from}.`,
 
   inBoth: "In both",
   until: (time: string) => `In both, until ${time}`,

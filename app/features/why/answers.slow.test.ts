@@ -259,7 +259,7 @@ describe("the diagram", () => {
 
 it.each([
   ["crash n1; at 1.2", "leader", ["Why is there no leader?", "A majority has not elected one yet."]],
-  ["crash n1; crash n2; at 5", "leader", ["At most 1 of 3 servers can reach each other. That is not a quorum."]],
+  ["crash n1; crash n2; at 5", "leader", ["None of the 3 servers can reach another. One alone is not a quorum."]],
   ["crash n1; at 5", "leader", ["It had every committed write, and a majority elected it."]],
   ["crash A; at 20", "expiry", ["No ping reached the servers in time.", "A’s session expires. Its znode is deleted."]],
 ] as const)("ZooKeeper after %s is explained without the words of Raft or etcd", async (script, about, sentences) => {

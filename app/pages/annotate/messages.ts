@@ -33,7 +33,7 @@ const EN = {
   show: "Stage shows",
   views: { lock: "Clients", servers: "Servers", stack: "Whole stack" },
   remove: "Delete",
-  left: (count: number) => `${count} characters left`,
+  left: (count: number) => `${count} ${count === 1 ? "character" : "characters"} left`,
   suggested: "Suggested",
   addSuggested: (heading: string, time: string) => `Add “${heading}” at ${time}`,
   add: "Add",

@@ -40,7 +40,9 @@ const says: PhraseStrings = {
   noMajorityLeft: ({ count, of }) =>
     count === 0
       ? "No server is running."
-      : `At most ${count} of ${of} servers can reach each other. That is not a quorum.`,
+      : count === 1
+        ? `None of the ${of} servers can reach another. One alone is not a quorum.`
+        : `At most ${count} of ${of} servers can reach each other. That is not a quorum.`,
   neverCommitted: () => "It was never committed, and the new leader did not have it.",
   committedYetLost: () => "It was marked as committed, yet the new leader did not have it.",
   staleWrite: ({ who, other }) => `${who} wrote after ${other}, without having the lock. The file accepted the write.`,

@@ -20,7 +20,7 @@ export const MEMBERS_EN = {
   term: (term: number) => `term ${term}`,
   lastIn: (term: string) => `last in ${term}`,
   label: (id: string, details: readonly unknown[]) => `${id}: ${details.join(", ")}`,
-  votes: (has: number, of: number) => `${has} of ${of} votes`,
+  votes: (has: number, of: number) => `${has} of ${of} ${of === 1 ? "vote" : "votes"}`,
   votedFor: (id: string) => `voted ${id}`,
   lostQuorum: "lost quorum",
   side: (has: number, of: number, hasQuorum: boolean | undefined) =>

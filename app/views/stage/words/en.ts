@@ -95,7 +95,8 @@ export const EN = {
   lacksCopy: "lacks it",
   firstInLine: (who: string) => `${who} is first in the queue: the lock is ${who}’s.`,
   nobodyInLine: "The queue is empty.",
-  running: (up: number, of: number) => `${up} of ${of} servers are up.`,
+  running: (up: number, of: number) =>
+    `${up} of ${of} ${of === 1 ? "server" : "servers"} ${up === 1 || of === 1 ? "is" : "are"} up.`,
   logs: "Logs",
   applied: "applied",
 

@@ -23,7 +23,7 @@ export const ETCD_MESSAGES = defineMessages({
     storageFileUnsynced: "not fsynced",
     storageFilePartly: (bytes: string) => `${bytes} B fsynced`,
     storageFilePartlyIndex: (bytes: string, index: number) => `${bytes} B fsynced, up to entry ${index}`,
-    storageFileBad: (bytes: string) => `The last ${bytes} B are torn or corrupt.`,
+    storageFileBad: (bytes: string) => `The file ends in ${bytes} B of torn or corrupt data.`,
     storageQuota: (release: string, kilobytes: string) => `etcd ${release}, with a quota of ${kilobytes} kB.`,
     storageQuotaDefault: (release: string) =>
       `etcd ${release}, with a quota of 2 GiB. To see the database fill up, set a smaller quota under Settings › Cluster.`,
