@@ -1,7 +1,7 @@
 import type { Command, Flight } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { usePlayer } from "../../../playback/live/use.ts";
+import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import css from "./stage.module.css";
 import { flightTitle } from "./flight-labels.ts";
@@ -11,7 +11,7 @@ export function FlightActions({ flight }: { readonly flight: Flight }) {
   const language = useLanguage();
   const messages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
-  const title = flightTitle(language, flight);
+  const title = useView((view) => flightTitle(language, flight, view));
   const held = flight.heldAt !== null;
   const act = (action: string, command: Command, disabled = false) => (
     <Button

@@ -1,6 +1,7 @@
-import type { Flight, FlightKind, Micros } from "../../../../engine/index.ts";
+import { type Flight, type FlightKind, type Micros, nameOf } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
 
 export const FLIGHT_MESSAGES = defineMessages({
   en: {
@@ -23,8 +24,12 @@ export function flightName({ lang, text }: Language, flight: Pick<Flight, "kind"
     : text(`flight.${flight.kind}`);
 }
 
-export function flightTitle(language: Language, flight: Flight): string {
-  return FLIGHT_MESSAGES[language.lang].flightTitle(flightName(language, flight), flight.from, flight.to);
+export function flightTitle(language: Language, flight: Flight, view: Mirror): string {
+  return FLIGHT_MESSAGES[language.lang].flightTitle(
+    flightName(language, flight),
+    nameOf(view, flight.from),
+    nameOf(view, flight.to),
+  );
 }
 
 /** Messages on a connection are only stalled by a cut link, and continue when it heals. */

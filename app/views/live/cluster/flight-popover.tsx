@@ -27,11 +27,12 @@ export default function FlightPopover({ message, x, y, onClose }: Props) {
   const [last, setLast] = useState<Flight | null>(flight);
   if (flight !== null && flight !== last) setLast(flight);
   const shown = flight ?? last;
+  const title = useView((view) => (shown === null ? "" : flightTitle(language, shown, view)));
   if (shown === null) return null;
   return (
-    <PopoverAt label={flightTitle(language, shown)} x={x} y={y} onClose={onClose}>
+    <PopoverAt label={title} x={x} y={y} onClose={onClose}>
       <h3 className={css["popoverTitle"]}>
-        <GlyphIcon kind={shown.lost === null ? shown.kind : "lost"} /> {flightTitle(language, shown)}
+        <GlyphIcon kind={shown.lost === null ? shown.kind : "lost"} /> {title}
       </h3>
       <FlightFields flight={shown} />
       {flight === null ? <p className={css["quiet"]}>{messages.flightGone}</p> : <FlightActions flight={flight} />}

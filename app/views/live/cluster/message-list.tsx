@@ -2,6 +2,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView, useRunState } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
+import { ProcessName } from "../process-name.tsx";
 import { FlightActions } from "./flight-actions.tsx";
 import { arrivalText, flightName } from "./flight-labels.ts";
 import { GlyphIcon } from "./glyph-icon.tsx";
@@ -30,8 +31,8 @@ export default function MessageList() {
               <span>
                 {flightName(language, flight)}
                 <small>
-                  {flight.from} → {flight.to} · {clusterMessages.term(flight.term)} ·{" "}
-                  {arrivalText(language, flight, origin)}
+                  <ProcessName id={flight.from} /> → <ProcessName id={flight.to} /> ·{" "}
+                  {clusterMessages.term(flight.term)} · {arrivalText(language, flight, origin)}
                 </small>
               </span>
               <FlightActions flight={flight} />

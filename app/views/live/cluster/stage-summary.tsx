@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { nameOf } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { memberIds } from "../../../shared/view/facts.ts";
@@ -26,7 +27,9 @@ export default function StageSummary() {
       const flights = [...view.flights.values()];
       const items = flights
         .slice(0, LISTED)
-        .map((flight) => messages.summaryItem(flightName(language, flight), flight.from, flight.to));
+        .map((flight) =>
+          messages.summaryItem(flightName(language, flight), nameOf(view, flight.from), nameOf(view, flight.to)),
+        );
       const listed = language.list(items);
       const more = flights.length - items.length;
       const label =

@@ -1,5 +1,5 @@
-import { useEffect, useRef, useState } from "react";
-import { type LinkQuality, type Micros, MS, type ProcessId } from "../../../../engine/index.ts";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type LinkQuality, type Micros, MS, nameOf, type ProcessId } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
@@ -73,27 +73,33 @@ export default function NetworkPanel() {
       <h3>{messages.networkLinks}</h3>
       {cuts.size === 0 ? <p className={css["quiet"]}>{messages.networkNoCuts}</p> : null}
       <ul className={css["cuts"]}>
-        {[...cuts].map((key) => {
-          const [from = "", to = ""] = key.split(">");
-          return (
-            <li key={key}>
-              <span>
-                {from} → {to}
-              </span>
-              <Button
-                look="quiet"
-                aria-label={messages.networkReconnectLabel(from, to)}
-                onClick={() =>
-                  void player.dispatch({ type: "mend", links: [{ from: from as ProcessId, to: to as ProcessId }] })
-                }
-              >
-                {messages.networkReconnect}
-              </Button>
-            </li>
-          );
-        })}
+        {[...cuts].map((link) => (
+          <CutLink key={link} link={link} />
+        ))}
       </ul>
     </div>
+  );
+}
+
+function CutLink({ link }: { readonly link: string }): ReactNode {
+  const messages = useMessages(PANEL_MESSAGES);
+  const player = usePlayer();
+  const [from, to] = link.split(">") as [ProcessId, ProcessId];
+  const sender = useView((view) => nameOf(view, from));
+  const receiver = useView((view) => nameOf(view, to));
+  return (
+    <li>
+      <span>
+        {sender} → {receiver}
+      </span>
+      <Button
+        look="quiet"
+        aria-label={messages.networkReconnectLabel(sender, receiver)}
+        onClick={() => void player.dispatch({ type: "mend", links: [{ from, to }] })}
+      >
+        {messages.networkReconnect}
+      </Button>
+    </li>
   );
 }
 

@@ -1,8 +1,10 @@
 /** The contents of the notices over the stage. Loaded with the first notice. */
 import { type ReactNode, useEffect } from "react";
 import {
+  type Account,
   type Goal,
   mainCommand,
+  nameIn,
   processName,
   SECOND,
   type SkippedCommand,
@@ -13,12 +15,13 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { originOf, stepKey } from "../../../playback/store/selectors.ts";
-import { runsRaft } from "../../../shared/view/facts.ts";
+import { accountFor, runsRaft } from "../../../shared/view/facts.ts";
 import type { RefusedCommand } from "../../../playback/store/run-state.ts";
 import type { LinkProblem, Problem } from "../../../shared/problem.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Icon } from "../../../shared/ui/icon.tsx";
 import { describeFileProblem, describeLimit } from "../../file-problem.ts";
+import { withNames } from "../../stage/headline/note-text.ts";
 import { NOTICE_MESSAGES } from "./notice-messages.ts";
 import css from "./panels.module.css";
 import skippedCss from "./skipped-commands.module.css";
@@ -56,13 +59,16 @@ function RefusalNotice({ refused }: { readonly refused: RefusedCommand }) {
   const messages = useMessages(NOTICE_MESSAGES);
   const player = usePlayer();
   const { why } = refused;
+  const reason = useView((view) =>
+    language.translateText("refusal", why.rule, withNames({ ...why }, accountFor(view))),
+  );
   useEffect(() => {
     const timer = window.setTimeout(() => player.dismissRefusal(), SHOWN_MS);
     return () => window.clearTimeout(timer);
   }, [player]);
   return (
     <Notice onClose={() => player.dismissRefusal()}>
-      {language.translateText("refusal", why.rule, { ...why })} {messages.refusalUnchanged}
+      {reason} {messages.refusalUnchanged}
     </Notice>
   );
 }
@@ -217,13 +223,18 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
   const language = useLanguage();
   const messages = useMessages(NOTICE_MESSAGES);
   const origin = useRunState(originOf);
+  const lines = useView((view) =>
+    leftOut
+      .map((skipped) => skippedCommandLine(language, { ...skipped, at: skipped.at - origin }, accountFor(view)))
+      .join("\n"),
+  );
   return (
     <>
       {messages.rerun[by]}
       {leftOut.length === 0 ? null : (
         <details className={skippedCss["skipped"]}>
           <summary>{messages.rerunSkipped(leftOut.length)}</summary>
-          {leftOut.map((skipped) => skippedCommandLine(language, { ...skipped, at: skipped.at - origin })).join("\n")}
+          {lines}
         </details>
       )}
     </>
@@ -233,12 +244,13 @@ function ReinterpretedNotice({ by, leftOut }: ReinterpretedProps) {
 function skippedCommandLine(
   { lang, text, translateText, seconds }: Language,
   { at, command, mark, why }: SkippedCommand,
+  account: Account,
 ): string {
   const messages = NOTICE_MESSAGES[lang];
   const title = text(`command.${command.type}`);
   return messages.rerunLine(
     seconds(at),
-    mark === undefined ? title : `${title} (${mark.kind}, ${mark.from} → ${mark.to})`,
-    why === null ? messages.rerunNotFound : translateText("refusal", why.rule, { ...why }),
+    mark === undefined ? title : `${title} (${mark.kind}, ${nameIn(account, mark.from)} → ${nameIn(account, mark.to)})`,
+    why === null ? messages.rerunNotFound : translateText("refusal", why.rule, withNames({ ...why }, account)),
   );
 }

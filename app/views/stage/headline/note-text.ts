@@ -1,7 +1,7 @@
 /** Words a note in the page's language: with the narrator, or from the dictionary if it is a detail of a protocol. */
 import { type Account, type Note, nameIn } from "../../../../engine/index.ts";
 import { narrate } from "../../../../engine/narrator.ts";
-import type { Language } from "../../../i18n/language.ts";
+import type { Language, UntypedParams } from "../../../i18n/language.ts";
 import { localize } from "../../../i18n/messages.ts";
 
 export interface NoteText {
@@ -16,13 +16,18 @@ export function noteText(note: Note, account: Account, { lang, translateText }: 
   if (title !== undefined)
     return { title: escaped(localize(title, lang)), body: escaped(localize(text, lang)), related };
   const { process, what, figures } = note;
-  const named = (id: Note["figures"][string] | undefined) => (typeof id === "string" ? nameIn(account, id) : id);
-  const names = { process: named(process), from: named(figures["from"]), to: named(figures["to"]) };
-  return { title: translateText("note", what, { ...figures, ...names }), body: "", related };
+  return { title: translateText("note", what, withNames({ ...figures, process }, account)), body: "", related };
+}
+
+/** The parameters of one of the engine's codes, with a name in the place of each process's id. */
+export function withNames(params: UntypedParams, account: Account): UntypedParams {
+  const named = (id: UntypedParams[string]): UntypedParams[string] =>
+    typeof id === "string" ? nameIn(account, id) : id;
+  return { ...params, process: named(params["process"]), from: named(params["from"]), to: named(params["to"]) };
 }
 
 /** A direction override in a key or value would reverse the rest of the sentence. */
-function escaped(text: string): string {
+export function escaped(text: string): string {
   return text.replaceAll(/\p{Bidi_Control}/gu, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 

@@ -1,6 +1,6 @@
 /** The Leases panel: each lease's full id, TTL, client and keys, and the cause of its last renewal. */
 import { memo } from "react";
-import { etcdClientName, isTerminal, type LeaseView } from "../../../../../engine/index.ts";
+import { isTerminal, type LeaseView, nameOf } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { useView } from "../../../../playback/live/use.ts";
@@ -33,7 +33,7 @@ const Lease = memo(function Lease({ lease }: { readonly lease: LeaseView }) {
   const { text, seconds } = useLanguage();
   const messages = useMessages(ETCD_MESSAGES);
   const isOwn = useView(({ etcd }) => etcd !== null && isTerminal(etcd, lease.grantedTo));
-  const client = useView(({ etcd }) => etcd && lease.grantedTo && etcdClientName(etcd, lease.grantedTo));
+  const client = useView((view) => lease.grantedTo && nameOf(view, lease.grantedTo));
   const { id, ttl, renewedAt, by, renewals, keys, state, endedAt } = lease;
   return (
     <li className={css["card"]} data-state={state}>

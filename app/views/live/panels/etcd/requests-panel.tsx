@@ -5,6 +5,7 @@ import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePauseAt, useView } from "../../../../playback/live/use.ts";
 import { STATUS_MESSAGES } from "../../../stage/headline/status-messages.ts";
+import { ProcessName } from "../../process-name.tsx";
 import { ETCD_MESSAGES } from "./messages.ts";
 import { TryCommands } from "./try-commands.tsx";
 import css from "./etcd.module.css";
@@ -60,7 +61,7 @@ function RequestPath({ request }: { readonly request: RequestView }) {
         </span>
       </p>
       <p className={css["line"]}>
-        {method} · {client} → {member}
+        {method} · <ProcessName id={client} /> → {member}
         {entry === null ? null : ` · ${messages.requestsEntry(entry.term, entry.index)}`}
         {revision === null ? null : ` · ${messages.requestsRevision(revision)}`}
         {response === undefined ? null : ` · ${millis(response.at - sentAt)}`}
@@ -92,7 +93,10 @@ function Step({ step, since, start }: { readonly step: RequestStep; readonly sin
         +{millis(at - start)}
       </button>
       <span>
-        <b>{process}</b> {text(`requests.stage.${stage}`)}
+        <b>
+          <ProcessName id={process} />
+        </b>{" "}
+        {text(`requests.stage.${stage}`)}
       </span>
     </li>
   );
@@ -112,7 +116,9 @@ const RequestRow = memo(function RequestRow({ request, shown, onChoose }: Reques
     <li>
       <button type="button" aria-pressed={shown} onClick={() => onChoose(id)}>
         <span>{number(sentAt / SECOND, 2)}</span>
-        <b>{client}</b>
+        <b>
+          <ProcessName id={client} />
+        </b>
         <code title={label}>{label}</code>
         <small data-outcome={outcome}>
           {request.otherwise ? messages.elseBranch : text(`requests.outcome.${outcome}`)}

@@ -1,6 +1,6 @@
 /** The Watches panel: each watch's client, range and start revision, and the events delivered to it. */
 import { memo } from "react";
-import { etcdClientName, type WatchView } from "../../../../../engine/index.ts";
+import { nameOf, type WatchView } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { useView } from "../../../../playback/live/use.ts";
@@ -29,7 +29,7 @@ export default function WatchesPanel() {
 const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
   const { text } = useLanguage();
   const messages = useMessages(ETCD_MESSAGES);
-  const client = useView(({ etcd }) => (etcd === null ? watch.client : etcdClientName(etcd, watch.client)));
+  const client = useView((view) => nameOf(view, watch.client));
   const { member, target, startRevision, state, why, delivered, deliveredCount } = watch;
   const isAhead = useView(({ etcd }) => state === "synced" && startRevision > (etcd?.revision ?? 0) + 1);
   return (

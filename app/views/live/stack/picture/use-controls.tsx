@@ -98,7 +98,7 @@ export function useControls(layers: LayerProps, columns: number): Controls {
           (flight) => isOnItsWay(flight, view) && !(system.hidesRaft && flight.kind.includes("vote")),
         )
       : [],
-    flightLabel: (flight) => flightTitle(language, flight),
+    flightLabel: (flight) => flightTitle(language, flight, view),
     openFlight: ({ id }, at) => open(id, at),
     linksLabel: messages.links,
     log: {
