@@ -6,7 +6,9 @@ import { headlineAt } from "../../app/features/export/headline.ts";
 import { memberModel } from "../../app/views/stage/cluster/model.ts";
 import { isDeepStrictEqual } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { imageAt, plainClip, STILL_SECONDS } from "../../app/features/export/clip.ts";
+import { clipOf, imageAt, plainClip, STILL_SECONDS } from "../../app/features/export/clip.ts";
+import { IMAGE_RULER } from "../../app/features/export/draw/text.ts";
+import type { Lang } from "../../app/i18n/lang.ts";
 import { languageOf, loadLang } from "../../app/i18n/language.ts";
 import { rowsOf, standsForClient } from "../../app/shared/view/lock-facts.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../app/shared/view/mirror.ts";
@@ -14,6 +16,7 @@ import { accountFor, clusterOf } from "../../app/shared/view/facts.ts";
 import { viewOf } from "../../app/playback/view.ts";
 import { cardModel, type ClientRow } from "../../app/views/stage/lock/card-model.ts";
 import { noteLine } from "../../app/views/stage/headline/note-text.ts";
+import { replayedScene } from "../../app/views/stage/systems.ts";
 import { lanesOf, type TimelineLane } from "../../app/views/stage/timeline/lanes.ts";
 import { STORY_MESSAGES } from "../../app/views/stage/words/messages.ts";
 import { cardAt } from "../../app/views/story/stage/card-text.ts";
@@ -32,7 +35,7 @@ import {
   type SpanKind,
 } from "../../engine/index.ts";
 import { CARDS_MAX, programsAt, clusterAt } from "../../engine/replay.ts";
-import { ALL_STORIES } from "../../engine/story/catalog.ts";
+import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import type { CaseOutcome } from "../../engine/story/outcome/outcome.ts";
 import { outcomeOf } from "../../engine/story/outcome/run.ts";
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
@@ -41,9 +44,11 @@ import { runPlot } from "../../engine/story/run-plot.ts";
 import { EtcdOracle } from "../../engine/systems/etcd/oracle.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
+import { brokenTextsIn } from "./broken-values.ts";
+import { Explorer } from "./explore.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
 
-await loadLang("en");
+await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 const EN = languageOf("en");
 const STRINGS = STORY_MESSAGES.en;
 const SAMPLES_MAX = 8;
@@ -189,6 +194,7 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
       const isTrue = shown.believers.includes(id) ? !shown.stale.includes(id) : undefined;
       for (const [name, card] of Object.entries(cards))
         compare(name, [id, card.isTrue, card.isDown], [id, isTrue, shown.down.includes(id)]);
+      compare("cards", brokenTextsIn(cards), []);
       inImage(cards.replay.text.join(""));
     }
     const written = account.writes.findLast(({ fate }) => fate !== "refused");
@@ -205,6 +211,40 @@ const CHECKED = ALL_STORIES.filter(
 
 it.each(CHECKED)("every view gives the same account of $id", async (story) => {
   expect(await disagreementsIn(story)).toEqual([]);
+});
+
+/** All that a story shows at the player's moment, or says to a screen reader. */
+function textsAt({ state, story: { script } }: Explorer["player"], lang: Lang): unknown[] {
+  const { replay, chapter, at } = state;
+  const scene = chapter.scenes[state.scene];
+  const image = imageAt(clipOf(script, replay, chapter), at, { lang, theme: "light" });
+  const cards = programsAt(replay, at).map((program) => cardAt(STORY_MESSAGES[lang], program, replay, at));
+  const texts = [scene?.title, scene?.text, image.split(/[<>]/), cards, programLanes(replay, lang)];
+  if (replay.hasStack !== true) return texts;
+  const moment = { ...state, scene, staging: script.staging };
+  const picture = replayedScene(moment, { width: 1_302, height: 405 }, languageOf(lang), IMAGE_RULER);
+  // The view has the run's own data, of which the scene shows only a part.
+  return [...texts, { ...picture.scene, view: null }, picture.incident];
+}
+
+it.each(NARRATED_STORIES)("no scene of $id shows Infinity, NaN or undefined", async (story) => {
+  const explorer = new Explorer(story);
+  const { player } = explorer;
+  const found = new Set<string>();
+  const read = (index: number): void => {
+    for (const text of brokenTextsIn([textsAt(player, "en"), textsAt(player, "zh-CN")]))
+      found.add(`scene ${index + 1}: ${text}`);
+  };
+  for (const index of story.script.scenes.keys()) {
+    await player.reach(index);
+    read(index);
+    const { scene } = player.state;
+    for (const way of [0, 0.5, 0.99]) {
+      explorer.seek(scene, way);
+      read(index);
+    }
+  }
+  expect([...found]).toEqual([]);
 });
 
 const relabelled = (from: SpanKind, kind: SpanKind) => (account: Account) => ({

@@ -73,6 +73,8 @@ export interface LabClientView {
   readonly threads: readonly ThreadView[];
   /** `working`: the client believes it holds the lock and is in its critical section. */
   readonly state: "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
+  /** The state in which its last round ended, until the next one has started. */
+  readonly ended?: LabClientView["state"];
   /** The program's variables (key, revision, lease, watches), in the order in which they were first set. */
   readonly variables: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;

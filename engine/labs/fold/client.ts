@@ -29,6 +29,8 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
       return true;
     case "program-state":
       if (event.state === "gave-up") now.setback = setbackOf(now, at);
+      if (event.state !== "not-started") delete now.ended;
+      else if (now.state !== "not-started") now.ended = now.state;
       now.state = event.state;
       return true;
     case "program-failed":
@@ -56,6 +58,7 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
       Object.assign(now, newClient(id, now.program), { notifications: now.notifications });
       delete now.listed;
       delete now.setback;
+      delete now.ended;
       return true;
     case "paused":
     case "resumed":

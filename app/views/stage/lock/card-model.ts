@@ -33,9 +33,12 @@ export function cardModel(
 ): ClientCard {
   const { client } = row;
   const [own, sample] = [LOCK_MESSAGES[lang], sampleOf(client, lab, 0)];
-  const base = stringsFor(STORY_MESSAGES[lang], { account });
-  // The queue counts the lease down, so the card needs no times.
-  const facts = { ...sample, id: client.id, lease: null, isObserver: isObserver(client.program) };
+  const told = stringsFor(STORY_MESSAGES[lang], { account });
+  // The queue counts the lease down, so the card has no times, and cannot say how long ago one expired.
+  const base = { ...told, expired: (): string => [told.no, own.hasExpired].join(own.space) };
+  // Between two rounds, a client keeps its last words.
+  const state = client.ended ?? sample.state;
+  const facts = { ...sample, state, id: client.id, lease: null, isObserver: isObserver(client.program) };
   const cardWith = (strings: CardStrings): ClientCard => cardOf(strings, facts, account, Infinity);
   if (!hasLock(lab)) return cardWith(base);
 
@@ -102,7 +105,9 @@ export function statusText({ lang }: Language, { client, place, holds, watches }
   if (isDown(liveness)) return messages.crashed;
   if (standing === "holder" || standing === "stale-holder" || standing === "other-lock" || standing === "unaware")
     return messages.standings[standing];
-  return state === "waiting" && watches ? messages.cardWaitsFor(clientName(watches)) : messages.states[state];
+  return state === "waiting" && watches
+    ? messages.cardWaitsFor(clientName(watches))
+    : messages.states[client.ended ?? state];
 }
 
 export const isObserver = (program: string): boolean =>

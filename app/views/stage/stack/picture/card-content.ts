@@ -45,7 +45,7 @@ export function cardContents(
     const [, truth] = model.card.text;
     const { belief, isTrue } = model.card;
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
-    const isIdle = client.state === "not-started" && !isDown(client.liveness);
+    const isIdle = (client.ended ?? client.state) === "not-started" && !isDown(client.liveness);
     const isJudged = hasPadlock && isAnybodyWrong;
     const stamp = (): CardContent["stamp"] => {
       if (isJudged) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };

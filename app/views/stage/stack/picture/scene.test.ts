@@ -129,6 +129,14 @@ describe("members and links", () => {
 });
 
 describe("cards, keys and cells", () => {
+  it("a client keeps its last words between its turns", async () => {
+    const scripted = await ScriptedRun.of("run; at 6");
+    const stateOfA = (): string | undefined => scripted.view.lab!.clients[0]?.state;
+    for (let ms = 0; ms < 2_000 && stateOfA() !== "not-started"; ms++) await scripted.advance(scripted.view.at + MS);
+    expect(stateOfA()).toBe("not-started");
+    expect(sceneIn(scripted.view).cards[0]?.says[0]).toBe("I am done.");
+  });
+
   it("two believers get their stamps, and Raft fades for two seconds", async () => {
     const scene = await sceneAfter("run; at 2; pause A; at 9.2");
     expect(scene.cards.map(({ stamp }) => stamp?.wordings[0])).toEqual([
