@@ -1,8 +1,7 @@
 /** The whole stack's contract must be able to fail: on a false sentence for each rule, and on planted mistakes. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { languageOf, loadLang } from "../../app/i18n/language.ts";
+import { loadLang } from "../../app/i18n/language.ts";
 import { leaderId } from "../../app/shared/view/facts.ts";
-import { headlineOf } from "../../app/views/stage/headline/headline.ts";
 import { type Command, type ProcessId, type RunSpec, SECOND } from "../../engine/index.ts";
 import { labRunConfig, usualProgramOf, withProgram } from "../../engine/lock-labs.ts";
 import { ruleFor } from "./stack/rule.ts";
@@ -142,6 +141,9 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "It is in the log, but made no revision",
       "etcdserver: requested lease not found",
       "etcdctl is waiting",
+      "t2 is running “put a 1”",
+      "t2 ran “put a 2”",
+      "t2’s “put a 1” failed",
       "t2 puts a = “2”",
       "t2 puts a = “1” and changes 1 more key",
       "t2 deletes a",
@@ -191,7 +193,7 @@ it.each<[string, RunSpec, script: string, (shown: Shown) => Shown, RegExp]>([
     "a headline that ignores the steps",
     TERMINALS,
     "$ put greeting hello; 0.2; $ del nokey; 0.2",
-    (shown) => ({ ...shown, ...headlineOf(shown.view, languageOf("en")) }),
+    (shown) => ({ ...shown, title: "etcdctl puts greeting = “hello”.", detail: "That is revision 2." }),
     /puts greeting.* tells the event of .*nothing changes/,
   ],
   [

@@ -113,6 +113,8 @@ const COMMANDS = [
   "lease grant 2",
   "L=$(lease grant 3 | cut -d' ' -f2); put b 1 --lease=$L",
   "lease revoke $L",
+  "version",
+  "ptu a 1",
 ];
 
 it.each(SEEDS.flatMap((seed) => [2 * seed, 2 * seed + 1]))("random etcdctl commands, seed %d", async (seed) => {

@@ -7,7 +7,7 @@ const WHO = "(etcdctl|t\\d)";
 const rule = (source: string, test: Rule[1]): Rule => [new RegExp(source), test];
 
 /** A long request is quoted only in part. */
-export const quotes = (what: string, { label }: TrueCall): boolean =>
+export const quotes = (what: string, { label }: Pick<TrueCall, "label">): boolean =>
   what.endsWith("…") ? label.startsWith(what.slice(0, -1)) : label === what;
 
 function callsOf({ truth }: Facts, who: string, what: string): TrueCall[] {
@@ -46,7 +46,15 @@ function revisionIn({ line, truth }: Facts): number {
 const hasRunOut = (facts: Facts, who?: string): boolean =>
   timesLeft(facts, who).some(([id, left]) => left <= 0 || facts.truth.expired.has(id));
 
+/** The exit code of a command, or null while it runs. Undefined unless it is the latest. */
+function exitCodeOf({ truth: { command } }: Facts, who: string, what: string): number | null | undefined {
+  return command?.who === letterOf(who) && quotes(what, { label: command.text }) ? command.code : undefined;
+}
+
 export const STORE_RULES: readonly Rule[] = [
+  rule(`${WHO} is running “(.+)”`, (facts, who, what) => exitCodeOf(facts, who, what) === null),
+  rule(`${WHO} ran “(.+)”`, (facts, who, what) => exitCodeOf(facts, who, what) === 0),
+  rule(`${WHO}’s “(.+)” failed`, (facts, who, what) => Boolean(exitCodeOf(facts, who, what))),
   rule(`${WHO} sends “(.+)” to (n\\d)`, (facts, who, what, id) =>
     callsOf(facts, who, what).some(({ member }) => member === id),
   ),

@@ -92,6 +92,8 @@ export class Truth {
   /** The member that each client sent its latest call to. */
   readonly called = new Map<string, string>();
   readonly calls = new Map<string, TrueCall>();
+  /** The line that a terminal read last. Its exit code is null while it runs, and 1 if the shell never starts it. */
+  command: { readonly who: string; readonly text: string; code: number | null } | null = null;
   /** The revisions that each client's watches were sent. */
   readonly told = new Map<string, Set<number>>();
   /** The clients that think they hold the lock, and each number of them that there has been. */
@@ -185,6 +187,11 @@ export class Truth {
   #addRequest({ event, process }: TraceEvent): void {
     const call = "call" in event ? this.calls.get(String(event.call)) : undefined;
     if (event.type === "sent") this.#addCall(clientName(String(process)), event);
+    if (event.type === "console-read" && event.by === "prompt")
+      this.command = { who: clientName(String(process)), text: event.text.split("\n")[0]!, code: 1 };
+    const command = this.command?.who === clientName(String(process)) ? this.command : null;
+    if (command && event.type === "console-started") command.code = null;
+    if (command && event.type === "console-exit") command.code = event.code;
     if (event.type === "etcd-lease-expired") this.expired.add(event.lease);
     if (event.type === "etcd-received") this.#askers.set(event.call, clientName(event.client));
     if (event.type === "etcd-proposed") this.#askers.set(event.key, this.#askers.get(event.call));

@@ -1,4 +1,4 @@
-/** Words one change of the store, and says which watchers have heard of it. */
+/** Words the latest news: a change of the store, with the watchers that have heard of it, or a terminal's command. */
 import {
   etcdClientName,
   type EtcdView,
@@ -6,16 +6,18 @@ import {
   type Micros,
   type Note,
   type ProcessId,
+  terminalsOf,
 } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { shorten } from "../../../shared/shorten.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { noteText } from "./note-text.ts";
+import { escaped, noteText } from "./note-text.ts";
 import type { Headline } from "./rule.ts";
 import { STORE_NEWS } from "./store-messages.ts";
 
 const QUOTED_MAX = 24;
+export const REQUEST_QUOTED_MAX = 40;
 const WATCHERS_NAMED = 3;
 
 export interface Change extends Headline {
@@ -30,6 +32,24 @@ export function changeOf(note: Note, view: Mirror, etcd: EtcdView, language: Lan
   const { title, body } = noteText({ ...note, figures: quoted }, accountFor(view), language);
   const detail = body + notifiedText(revisionMadeBy(note), etcd, language);
   return { title, detail, at, isNotable: what !== "keys-changed" || isTerminal(etcd, process) };
+}
+
+/** The latest command of any terminal. A line of several commands is as new as its last request. */
+export function commandNews(etcd: EtcdView, { lang }: Language): Change | null {
+  const messages = STORE_NEWS[lang];
+  const news = terminalsOf(etcd).flatMap(({ id, command, busy, isOpen }): Change | [] => {
+    if (command === undefined || isOpen) return [];
+    const request = [...etcd.requests.values()].findLast(({ client }) => client === id);
+    const say = busy ? messages.running : command.hasFailed ? messages.failed : messages.ran;
+    return {
+      title: say(etcdClientName(etcd, id), escaped(shorten(command.text, REQUEST_QUOTED_MAX))),
+      detail: messages.idle(etcd.revision),
+      at: Math.max(command.at, request?.sentAt ?? 0),
+      // The queue says more about a command that waits in it.
+      isNotable: !busy,
+    };
+  });
+  return news.sort((a, b) => a.at - b.at).at(-1) ?? null;
 }
 
 /** A compaction and a lease without keys make none, although their notes name one. */

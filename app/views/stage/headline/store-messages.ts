@@ -8,6 +8,9 @@ export const STORE_NEWS = defineMessages({
     answered: (who: string, what: string, member: string) => `${member} has answered ${who}’s “${what}”.`,
     lost: (who: string, what: string) => `${who}’s “${what}” reached no log.`,
     inVain: (who: string, what: string) => `${who}’s “${what}” had no effect.`,
+    running: (who: string, what: string) => `${who} is running “${what}”.`,
+    ran: (who: string, what: string) => `${who} ran “${what}”.`,
+    failed: (who: string, what: string) => `${who}’s “${what}” failed.`,
     noRevision: "It is in the log, but made no revision.",
     ways: {
       write: "A write takes effect once a majority has it in the log.",
@@ -43,6 +46,9 @@ export const STORE_NEWS = defineMessages({
     answered: (who, what, member) => `${member} 已答复 ${who} 的“${what}”。`,
     lost: (who, what) => `${who} 的“${what}”没有进入日志。`,
     inVain: (who, what) => `${who} 的“${what}”没有生效。`,
+    running: (who, what) => `${who} 正在执行“${what}”。`,
+    ran: (who, what) => `${who} 执行了“${what}”。`,
+    failed: (who, what) => `${who} 的“${what}”失败了。`,
     noRevision: "它进入了日志，但没有产生新的 revision。",
     ways: {
       write: "写入进入多数派的日志后才生效。",

@@ -8,7 +8,7 @@ import * as stalls from "../waits/stalls.ts";
 import * as clients from "../store/clients.ts";
 import { headlineOf } from "./headline.ts";
 import * as queues from "../stack/etcd/queues.ts";
-import { ScriptedRun } from "../stack/testing.ts";
+import { describeStack, ScriptedRun } from "../stack/testing.ts";
 
 /** The numbers are the seconds in which these things happen. The headline is read at 30 s. */
 interface Facts {
@@ -149,3 +149,27 @@ it.each([
     expect(title()).toMatch(news);
   },
 );
+
+it.each([
+  ["auth status", "etcdctl ran “auth status”."],
+  ["user add bob:pw", "etcdctl ran “user add bob:pw”."],
+  ["role list", "etcdctl ran “role list”."],
+  ["lease list", "etcdctl ran “lease list”."],
+  ["version", "etcdctl ran “version”."],
+  ["member list", "n1 has answered etcdctl’s “member list”."],
+  ["compaction 2", "History is compacted to revision 2."],
+  ["watch a", "etcdctl is running “watch a”."],
+  ["auth enable", "etcdctl’s “auth enable” failed."],
+  ["compaction 99", "etcdctl’s “compaction 99” failed."],
+  ["ptu a 1", "etcdctl’s “ptu a 1” failed."],
+  ["a ) b", "etcdctl’s “a ) b” failed."],
+  ["ptu ↵ A=1", "etcdctl ran “A=1”."],
+  ["put b 1 ↵ ptu", "etcdctl’s “ptu” failed."],
+  ["put b 1; role list", "etcdctl ran “put b 1; role list”."],
+  ["# a comment", "etcdctl puts a = “1”."],
+])("after a put, the headline tells %s", async (line, title) => {
+  const scripted = await ScriptedRun.of("run etcd services=off; at 3; type put a 1; at 3.5");
+  await scripted.do(`type ${line}`);
+  await scripted.do("at 3.8");
+  expect(describeStack(scripted.view, "en")[0]?.split(" | ")[0]).toBe(title);
+});

@@ -9,9 +9,10 @@ import { noteText } from "./note-text.ts";
 import { STATUS_MESSAGES } from "./status-messages.ts";
 import { faultOf } from "../store/clients.ts";
 import { expiringLeases, timeLeft, wholeSeconds } from "../store/leases.ts";
+import { hasCommandAfter } from "../stack/etcd/chains.ts";
 import { queueNews } from "../stack/etcd/queues.ts";
 import type { Facts, Headline } from "./rule.ts";
-import { type Change, changeOf, ownerName } from "./store-change.ts";
+import { type Change, changeOf, commandNews, ownerName } from "./store-change.ts";
 import { STORE_NEWS } from "./store-messages.ts";
 
 /** How long an expiry or the user's own change takes precedence over a queue or a coming expiry. */
@@ -20,7 +21,7 @@ const HINT_SHOWN: Micros = 20 * SECOND;
 
 export interface StoreFacts extends Facts {
   readonly etcd: EtcdView;
-  /** The latest change of the store. */
+  /** The latest change of the store, or a command that has followed it. */
   readonly change: Change | null;
 }
 
@@ -28,7 +29,9 @@ export function storeFactsOf(facts: Facts): StoreFacts | null {
   const { view, language } = facts;
   if (view.lab !== null || view.etcd === null) return null;
   const note = view.notes.findLast(isAboutStore);
-  return { ...facts, etcd: view.etcd, change: note === undefined ? null : changeOf(note, view, view.etcd, language) };
+  const change = note === undefined ? null : changeOf(note, view, view.etcd, language);
+  const command = commandNews(view.etcd, language);
+  return { ...facts, etcd: view.etcd, change: command !== null && command.at >= (change?.at ?? 0) ? command : change };
 }
 
 /** A violated invariant stays in the headline for the rest of the run, and the news moves below it. */
@@ -86,8 +89,7 @@ export function lastEvent(facts: StoreFacts): Headline {
   const { view, etcd, language, election } = facts;
   const { idle, idleDetail } = STORE_NEWS[language.lang];
   const change = changeSinceElection(facts);
-  const typedAt = [...etcd.requests.values()].findLast(({ client }) => isTerminal(etcd, client))?.sentAt ?? 0;
-  const isOld = Math.max(typedAt, lastActionAt(view)) > (change?.at ?? election?.wonAt ?? 0);
+  const isOld = lastActionAt(view) > (change?.at ?? election?.wonAt ?? 0);
   return (isOld ? null : (change ?? election)) ?? { title: idle(etcd.revision), detail: idleDetail };
 }
 
@@ -99,7 +101,7 @@ export function refusedMember({ view, etcd, language: { lang, list } }: StoreFac
   const messages = STORE_NEWS[lang];
   const last = [...etcd.requests.values()].findLast(({ client }) => isTerminal(etcd, client));
   if (last?.method !== "Cluster/MemberAdd" || !last.error?.includes("unhealthy cluster")) return null;
-  if (view.at - last.sentAt > HINT_SHOWN) return null;
+  if (view.at - last.sentAt > HINT_SHOWN || hasCommandAfter(etcd, last.sentAt)) return null;
   const down = confOf(view).voters.filter((id) => isDown(livenessOf(id)(view)));
   return {
     title: messages.addRefused,

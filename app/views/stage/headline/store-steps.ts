@@ -8,11 +8,9 @@ import { ownerOf } from "../stack/etcd/step-text.ts";
 import { entryOf, requestOf } from "../stack/etcd/write-chain.ts";
 import type { Headline } from "./rule.ts";
 import { catchingUp } from "./step-rules.ts";
-import { changeOf, ownerName } from "./store-change.ts";
+import { changeOf, ownerName, REQUEST_QUOTED_MAX } from "./store-change.ts";
 import { STORE_NEWS } from "./store-messages.ts";
 import { failedComparison, type StoreFacts } from "./store-rules.ts";
-
-const REQUEST_QUOTED_MAX = 40;
 
 export function aboutSteps(facts: StoreFacts): Headline | null {
   const { view, etcd, language, chain, election } = facts;

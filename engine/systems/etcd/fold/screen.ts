@@ -1,12 +1,15 @@
 /** Builds a console's screen from the trace: the user's input and the commands' output. */
 import { toText } from "../core/api/bytes.ts";
+import type { Micros } from "../../../base/units.ts";
 import type { Command, ConsoleInput, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
-import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView } from "../view.ts";
+import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView, isAdvice } from "../view.ts";
 
 /** Longer lines are truncated, because they would fill the page. */
 const LINE_MAX = 4_000;
 const LIMITS = { lines: CONSOLE_LINES_SHOWN, lineLength: LINE_MAX };
+/** The exit code after Ctrl+C, which is the usual way to end a watch. */
+const INTERRUPTED = 130;
 /** A command that sets or unsets the variable. In `ETCDCTL_ENDPOINTS=n1 etcdctl get k`, it lasts only for that call. */
 const SETS_ENDPOINTS = /^(?:(?:export +)?ETCDCTL_ENDPOINTS=["']?([^\s"']*)["']?|unset +ETCDCTL_ENDPOINTS)$/;
 
@@ -35,14 +38,14 @@ export class ConsoleScreen {
     return this.#view;
   }
 
-  add({ id, process, event }: TraceEvent): void {
-    if (event.type === "command") return this.#onTyped(event.command);
+  add({ id, at, process, event }: TraceEvent): void {
+    if (event.type === "command") return this.#onTyped(event.command, at);
     if (process !== this.#view.id) return;
     switch (event.type) {
       case "console-started":
         return this.#set({ busy: true });
       case "console-read":
-        if (event.by === "prompt") this.#onCommand(id, event.text);
+        if (event.by === "prompt") this.#onCommand(id, event.text, at);
         return this.#read(event.by, event.text);
       case "console-waits":
         return this.#set({ waiting: event.lines, isOpen: event.isOpen });
@@ -55,8 +58,10 @@ export class ConsoleScreen {
         if (/^(?:parked|no-terminal|watch-running)$/.test(event.said?.rule ?? "")) this.#set({ lastCommand: id });
         if (event.said?.rule === "runs-without" && event.said.figures["name"] === "ETCDCTL_ENDPOINTS")
           this.#set({ endpoints: undefined });
+        if (event.said !== undefined && !isAdvice(event)) this.#noteOutcome(true);
         return this.#write(event.stream, toText(event.text), event.said);
       case "console-exit":
+        this.#noteOutcome(event.code !== 0 && event.code !== INTERRUPTED);
         return this.#set({ busy: false, code: event.code, blocksSince: undefined });
       case "console-backups":
         return this.#set({ backups: event.backups, folders: event.folders });
@@ -68,10 +73,22 @@ export class ConsoleScreen {
     }
   }
 
-  #onCommand(event: number, text: string): void {
+  #onCommand(event: number, text: string, at: Micros): void {
     const settings = text.split(/[;\n]/).map((command) => SETS_ENDPOINTS.exec(command.trim()));
     const last = settings.findLast((setting) => setting !== null);
     this.#set({ lastCommand: event, ...(last && { endpoints: last[1] }) });
+    this.#noteCommand(text, at);
+  }
+
+  /** An empty line and a comment are not commands. */
+  #noteCommand(typed: string, at: Micros): void {
+    const text = /^[ \t]*([^\s#].*)/m.exec(typed)?.[1]?.slice(0, LINE_MAX).trim();
+    if (text !== undefined) this.#set({ command: { text, at } });
+  }
+
+  #noteOutcome(hasFailed: boolean): void {
+    const { command } = this.#view;
+    if (command !== undefined) this.#set({ command: { ...command, hasFailed } });
   }
 
   /** The first line of a multi-line command is shown at the prompt. */
@@ -81,10 +98,11 @@ export class ConsoleScreen {
     if (first < text.length) this.#write("input", text.slice(first));
   }
 
-  #onTyped(command: Command): void {
+  #onTyped(command: Command, at: Micros): void {
     if (command.type !== "console" || command.client !== this.#view.id) return;
-    if (!this.#view.busy) this.#set({ inputFrom: (this.#view.lines.at(-1)?.n ?? -1) + 1 });
+    if (!this.#view.busy) this.#set({ inputFrom: (this.#view.lines.at(-1)?.n ?? -1) + 1, inputAt: at });
     const text = echo(command.input);
+    if (command.input.do === "run") this.#noteCommand(text ?? "", at);
     if (text !== null) this.#write(this.#view.busy ? "input" : "typed", `${text}\n`);
   }
 

@@ -1,5 +1,14 @@
 /** Says which of etcd's writes are routine, and how long a terminal's command stays in the picture. */
-import { byChain, inputOf, type Leg, type Micros, SECOND, standsForInput } from "../../../../../engine/index.ts";
+import {
+  byChain,
+  type EtcdView,
+  inputOf,
+  type Leg,
+  type Micros,
+  SECOND,
+  standsForInput,
+  terminalsOf,
+} from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, currentStep, isApplied, lastMove } from "../chain.ts";
 import { chooseChain } from "../raft/choose-chain.ts";
@@ -13,8 +22,14 @@ const TYPED_LINGERS: Micros = 4 * SECOND;
 /** etcdctl waits 5 s for a request that was lost, and its error comes only then. */
 const LOST_LINGERS: Micros = 5 * SECOND + TYPED_LINGERS;
 
-/** The commands that have no chain of their own to take an older one's place. */
+/** The requests that have no chain of their own to take an older one's place. */
 const WITHOUT_CHAIN = /^(?:Cluster|Maintenance|Auth)\/|^KV\/Compact$/;
+
+/** Whether a command has followed a request. A pasted block counts as one command, unless a later line of it fails. */
+export const hasCommandAfter = (etcd: EtcdView, sentAt: Micros): boolean =>
+  terminalsOf(etcd).some(
+    ({ command, inputAt = 0 }) => command && command.at > sentAt && (inputAt > sentAt || command.hasFailed),
+  );
 
 /** @param isStepping the user chooses every request, so none is routine */
 export function chainOf(view: Mirror, isStepping = false): Chain | null {
@@ -33,6 +48,7 @@ function typedChain(view: Mirror, all: readonly (readonly Leg[])[]): Chain | nul
   const step = currentStep(chain);
   if (step?.state === "now" || (step?.state === "stuck" && step.name !== "wakes")) return chain;
   const endedAt = lastMove(legs);
+  if (view.etcd !== null && hasCommandAfter(view.etcd, legs[0]?.start ?? 0)) return null;
   if (step?.state === "failed" && step.name === "asks") return view.at < endedAt + LOST_LINGERS ? chain : null;
   const hasNewerEntry = all.some(
     (other) => inputOf(other) === undefined && other.some(({ entry, start }) => entry !== undefined && start > endedAt),
