@@ -46,6 +46,7 @@ export const STATES = {
   "redis-lost": `${REDIS}; at 6.1; cut n1 n2; at 6.14; crash n1; until inherits`,
   "redis-believers": `${REDIS}; at 6.1; cut n1 n2; at 6.14; crash n1; at 7`,
   "redis-split": `${REDIS} servers=3; at 2; split n1; at 5`,
+  "redis-five": `${REDIS} servers=5; at 2; crash n1; at 4`,
   "redis-alone": `${REDIS} servers=1; at 2; crash n1; at 11`,
   "redis-timestamp": `${TIMESTAMP}; at 123`,
   "redis-getset": `${TIMESTAMP}; at 2; jump B 10; until answers`,
@@ -54,9 +55,22 @@ export const STATES = {
   "zookeeper-reconnected": `${ZOOKEEPER}; at 1; crash n1; at 5`,
   "zookeeper-believers": `${ZOOKEEPER}; at 1; pause A; at 11`,
   "zookeeper-no-quorum": `${ZOOKEEPER}; at 1; crash n1 n2; at 7`,
+  "zookeeper-nine": `${ZOOKEEPER} servers=9; at 0.15`,
   "typed-put": "run etcd; at 2; type put greeting hello; at 2.3",
   "typed-lease": "run etcd; at 2; type lease grant 60; at 3; type lock door; at 4",
   "typed-stuck": "run etcd; at 2; crash n1 n2; type put greeting hello; at 4",
+} as const;
+
+const FIGURE_7_LOGS = "1114455666 111445566 1114 11144556666 111445566677 1114444 11122233333"
+  .split(" ")
+  .map((log) => Array.from(log, Number));
+const FIGURE_7_RUN = `run raft members=7 initialLogs=${JSON.stringify(FIGURE_7_LOGS)}; at 0`;
+
+/** The logs of the Raft paper's Figure 7, as an exercise on the Raft page. */
+export const FIGURE_7 = {
+  script: FIGURE_7_RUN,
+  election: `${FIGURE_7_RUN}; crash n1; time-out n2; at 0.1`,
+  labels: ["n1", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"],
 } as const;
 
 export type StateName = keyof typeof STATES;

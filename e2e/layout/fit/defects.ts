@@ -1,8 +1,9 @@
 /** Finds the texts of a picture that do not fit. It knows only the marks, and nothing of the rules that placed them. */
-import type { Box } from "../../../app/views/stage/stack/picture/geometry.ts";
+import { type Box, centreOf } from "../../../app/views/stage/stack/picture/geometry.ts";
 import type { Room } from "../../../app/views/stage/stack/picture/layout.ts";
 import {
   cornersOf,
+  type LineMark,
   type Mark,
   type PlateMark,
   SHARE_BEFORE,
@@ -13,6 +14,8 @@ import type { Ruler } from "../../../app/views/stage/stack/picture/text-fit.ts";
 const SIZE_MIN = 13;
 /** Letters may share this many pixels with something else. */
 const TOLERANCE = 1.5;
+/** Nearer to the letters than this, a dash reads as a part of them. */
+const DASHES_CLEAR = 0.9;
 /** Signs and rims reach this far into the page's margins. */
 const MARGIN = 6;
 /** How far letters reach from the middle of their line, in ems. */
@@ -56,6 +59,23 @@ const overlap = (a: Box, b: Box): boolean =>
 const touches = (plate: PlateMark, line: Box): boolean =>
   overlap(plate.box, line) && depthsIn(plate, line).some((depth) => depth > TOLERANCE);
 
+/** A wire or a link is always there, whereas a trail, with its arrows and its channel, passes. */
+const isWire = (mark: Mark): mark is LineMark => mark.is === "line" && mark.arrows === undefined && !mark.isBlunt;
+
+function runsThrough({ path }: LineMark, line: Box): boolean {
+  const centre = centreOf(line);
+  return path.slice(1).some((to, i) => {
+    const from = path[i]!;
+    // Each axis allows a range of the segment, and the segment meets the box where both ranges overlap.
+    const ranges = (["x", "y"] as const).map((axis) => {
+      const reach = (axis === "x" ? line.width : line.height) / 2 - TOLERANCE;
+      return [-reach, reach].map((side) => (centre[axis] + side - from[axis]) / (to[axis] - from[axis]));
+    });
+    const start = Math.max(0, ...ranges.map((range) => Math.min(...range)));
+    return start < Math.min(1, ...ranges.map((range) => Math.max(...range)));
+  });
+}
+
 /** A glyph leaves a margin in its square. */
 const inkOf = ({ x, y, width }: Box): Box => ({
   x: x + 0.15 * width,
@@ -90,7 +110,13 @@ export function fitDefects(
       const ground = marks[groundAt];
       if (ground?.is === "plate" && depthsIn(ground, line).some((depth) => depth < -TOLERANCE))
         found.add("crosses the edge of its plate");
+      if (ground?.is === "plate" && ground.edge?.style === "dashed") {
+        const away = Math.abs(centreOf(line).y - centreOf(ground.box).y) + REACH.latin * mark.type.size;
+        if (ground.box.height / 2 - away < ground.edge.width + DASHES_CLEAR) found.add("touches the dashes around it");
+      }
+      const opaqueAt = marks.findLastIndex((one, j) => j < i && one.is === "plate" && one.fill && touches(one, line));
       for (const [j, other] of marks.entries()) {
+        if (opaqueAt < j && j < i && isWire(other) && runsThrough(other, line)) found.add("is crossed by a wire");
         if (j > i && other.is === "plate" && other.fill && touches(other, line)) found.add("is covered");
         // What lies under the text's own plate is either out of sight, or reported as covered.
         if (j !== i && j > groundAt && inks[j]!.some((ink) => overlap(ink, line)))

@@ -15,7 +15,7 @@ import { PICTURE_MESSAGES } from "../../../app/views/stage/stack/picture/message
 import { place, words } from "../../../app/views/stage/stack/picture/pieces.ts";
 import { ScriptedRun } from "../../../app/views/stage/stack/testing.ts";
 import { MS } from "../../../engine/index.ts";
-import { type StateName, STATES } from "../states.ts";
+import { FIGURE_7, type StateName, STATES } from "../states.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
 import { type Picture, pictureOf, type Setting } from "./pictures.ts";
@@ -32,7 +32,15 @@ const WINDOWS =
     });
 const IMAGE = { width: 978, height: 376 };
 /** With more members, a narrow picture may scroll. */
-const MANY = new Set<StateName>(["five", "five-partition", "nine", "stuck", "redis-split"]);
+const MANY = new Set<StateName>([
+  "five",
+  "five-partition",
+  "nine",
+  "stuck",
+  "redis-split",
+  "redis-five",
+  "zookeeper-nine",
+]);
 
 /** Keys, values and commands are set in a monospace font, except for a key's name on its card or in a cell. */
 const isWritten = ({ scene: { view } }: Picture) => {
@@ -86,40 +94,46 @@ const RAFT_STATES = {
   "raft-read": "run raft members=3; at 1; write x=1; at 1.2; read linearizable n1; until confirms",
   "raft-lost": "run raft; at 1; split n5 n1; write x=1; at 3",
   "raft-slow": "run raft; at 1; slow n1 n3 100; slow n5 n4 40; slow-disk n2; write order-17; at 1.2",
+  "raft-figure-7": FIGURE_7.script,
+  "raft-figure-7-votes": FIGURE_7.election,
   "raft-nine": "run raft members=9; at 1; split n5 n6 n2; pause n9; write x=1; at 1.06",
 };
 
-it.each(Object.entries({ ...STATES, ...RAFT_STATES }))("%s", async (name, script) => {
-  const { view } = await ScriptedRun.of(script);
-  const found = new Map<string, string[]>();
-  const note = (where: string, defects: string[]) => {
-    for (const defect of defects) found.set(defect, [...(found.get(defect) ?? []), where]);
-  };
-  for (const language of [languageOf("en"), languageOf("zh-CN")])
-    for (const [font, ruler] of Object.entries(RULERS)) {
-      // An image is laid out with estimated widths, and then seen in either font.
-      note(
-        `an image in ${font}`,
-        pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false }, ruler),
-      );
-      for (const window of WINDOWS) {
-        const { room } = window;
-        const setting = { room, language, ruler, hasControls: true };
-        const where = `${window.name} in ${font}`;
-        note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
-        note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
-        // The tally takes room too, and nine rows need 460 px.
-        const mayScroll = view.register
-          ? room.width < 520 || room.height < (name === "raft-nine" ? 490 : 350)
-          : room.width < 900 && MANY.has(name as StateName);
-        if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
-          note(where, ["the picture scrolls"]);
+it.each(Object.entries({ ...STATES, ...RAFT_STATES, "typed-nothing": "run etcd; at 8" }))(
+  "%s",
+  async (name, script) => {
+    const { view } = await ScriptedRun.of(script);
+    const labels = name.startsWith("raft-figure-7") ? FIGURE_7.labels : undefined;
+    const found = new Map<string, string[]>();
+    const note = (where: string, defects: string[]) => {
+      for (const defect of defects) found.set(defect, [...(found.get(defect) ?? []), where]);
+    };
+    for (const language of [languageOf("en"), languageOf("zh-CN")])
+      for (const [font, ruler] of Object.entries(RULERS)) {
+        // An image is laid out with estimated widths, and then seen in either font.
+        note(
+          `an image in ${font}`,
+          pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false, labels }, ruler),
+        );
+        for (const window of WINDOWS) {
+          const { room } = window;
+          const setting = { room, language, ruler, hasControls: true, labels };
+          const where = `${window.name} in ${font}`;
+          note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
+          note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
+          // The tally takes room too, and nine rows need 460 px.
+          const mayScroll = view.register
+            ? room.width < 520 || room.height < (view.memberIds.length > 5 ? 490 : 350)
+            : room.width < 900 && MANY.has(name as StateName);
+          if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
+            note(where, ["the picture scrolls"]);
+        }
       }
-    }
-  expect(
-    [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
-  ).toEqual([]);
-});
+    expect(
+      [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
+    ).toEqual([]);
+  },
+);
 
 it.each([
   ["a handover", "run; at 6.072"],
@@ -181,6 +195,11 @@ describe("the check", () => {
   const text = (x: number, size = 13, room = Infinity) =>
     place(words(ruler, "hello", { size }, "ink", { room }), { x, y: 20 });
   const card = plate({ x: 0, y: 0, width: 60, height: 40 }, { radius: 8, fill: "raised" });
+  const dashed = plate(
+    { x: 0, y: 13, width: 60, height: 14 },
+    { radius: 0, edge: { paint: "ink", width: 2, style: "dashed" } },
+  );
+  const wire: Mark = { is: "line", path: [0, 40].map((y) => ({ x: 20, y })), paint: "line", width: 2 };
 
   it.each<[string, readonly Mark[]]>([
     ["", [card, ...text(10)]],
@@ -188,6 +207,9 @@ describe("the check", () => {
     ["is cut short", text(10, 13, 20)],
     ["leaves the picture", text(190)],
     ["crosses the edge of its plate", [card, ...text(45)]],
+    ["is crossed by a wire", [wire, ...text(10)]],
+    ["", [wire, card, ...text(10)]],
+    ["touches the dashes around it", [dashed, ...text(10)]],
     ["is covered", [...text(45), card]],
     ["overlaps “hello”", [...text(10), ...text(30)]],
     ["overlaps a sign", [...text(10), glyphAt("key", { x: 20, y: 20 }, 16, "ink")]],

@@ -1,5 +1,6 @@
 /** What a paused page shows of a view, computed in Node. */
 import type { Language } from "../../../app/i18n/language.ts";
+import type { Labels } from "../../../app/shared/link/labels.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { type HeadText, headText } from "../../../app/views/live/stack/picture/head-text.ts";
 import { lockNameOf } from "../../../app/views/live/stack/picture/lock-name.ts";
@@ -25,9 +26,13 @@ export interface Setting {
   readonly language: Language;
   readonly ruler: Ruler;
   readonly hasControls: boolean;
+  /** Set for a run that starts from typed logs. */
+  readonly labels?: Labels | undefined;
+  /** The index to which the logs are scrolled back. */
+  readonly first?: number;
 }
 
-export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: Setting): Picture {
+export function pictureOf(view: Mirror, { room, language, ruler, hasControls, labels, first }: Setting): Picture {
   const { lab } = view;
   const system = drawnSystemOf(view);
   const model = system.stack(view, language);
@@ -40,16 +45,22 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls }: 
     chain,
     hops,
     hasControls,
+    ...(first !== undefined && { first }),
     hasIncident: incident !== null,
     lockName: hasControls ? lockNameOf(lab?.lab, language) : "",
   };
   const moment = { view, model, language, ruler };
+  const isUnused = hasControls && view.etcd?.console?.lines.length === 0;
   const sceneOfRun = () => {
     if (lab) return sceneOf({ ...moment, layout: layoutOf(room, countsOf(view, lab, model, chain)) }, lab, options);
     if (view.etcd)
-      return terminalSceneOf({ ...moment, layout: terminalLayout(room, view, undefined) }, view.etcd, options);
-    const layout = registerLayout(room, { ...registerCounts(view, ruler), isLive: hasControls });
-    return registerSceneOf({ ...moment, layout }, options);
+      return terminalSceneOf(
+        { ...moment, layout: terminalLayout(room, view, undefined, isUnused) },
+        view.etcd,
+        options,
+      );
+    const counts = { ...registerCounts(view, ruler, labels), isLive: hasControls, isExercise: labels !== undefined };
+    return registerSceneOf({ ...moment, layout: registerLayout(room, counts) }, options, labels);
   };
   const scene = sceneOfRun();
   const headline = system.headline(view, language, { chain, incident: incident?.write ?? null });

@@ -10,7 +10,8 @@ const STACK = { members: 3, clients: 3, keys: 3 };
 const LAYOUTS = {
   home: (room: Room): Layout => layoutOf(room, STACK),
   raft: (room: Room): Layout => registerLayout(room, { members: 5, clients: 1, entries: 0, isLive: true }),
-  "etcd-stack": (room: Room): Layout => layoutOf(room, { ...STACK, hasLongNames: true, terminals: "usual" }),
+  "etcd-stack": (room: Room): Layout =>
+    layoutOf(room, { ...STACK, hasLongNames: true, hasFreeColumn: true, terminals: "usual" }),
 };
 
 export type StillName = keyof typeof LAYOUTS;

@@ -66,6 +66,8 @@ export interface LogContent {
   /** The accessible name. */
   readonly label: string;
   readonly cells: readonly CellContent[];
+  /** The index in its first column. Default: that of the other logs. */
+  readonly first?: number;
   /** The number of columns whose entries are in a snapshot. */
   readonly snapshot: number;
   /** The number of columns up to the log's end. */

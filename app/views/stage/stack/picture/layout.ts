@@ -16,6 +16,8 @@ export interface Counts extends Omit<Rows, "isSide"> {
   readonly keys: number;
   /** The entries name keys, which are longer than a client's letter. */
   readonly hasLongNames?: boolean;
+  /** One column of the logs is kept free for the first command. */
+  readonly hasFreeColumn?: boolean;
 }
 
 /** Where a member's term stands: on its disc's edge, in a coin beside it, or in a badge with a row for a note. */
@@ -74,6 +76,8 @@ export const PHONE_BELOW = 520;
 
 /** From this width, which a window of 768 px leaves, the logs have at least three columns. */
 const THREE_COLUMNS_FROM = 720;
+/** From this width, which a projector leaves, a free column comes on top of those. */
+const FOUR_COLUMNS_FROM = 960;
 /** Side by side, the parts of the width that the clients and the gap after them take. */
 const SHARES = {
   usual: { clients: 0.456, gap: 0.051 },
@@ -206,7 +210,13 @@ function slotKindOf(width: number, isSide: boolean, members: number, laneHeight:
 }
 
 /** The log takes the space that is left, in whole columns. */
-function logOf(x: number, space: number, laneHeight: number, width: number, { hasLongNames }: Counts): LogLayout {
+function logOf(
+  x: number,
+  space: number,
+  laneHeight: number,
+  width: number,
+  { hasLongNames, hasFreeColumn }: Counts,
+): LogLayout {
   const isPhone = width < PHONE_BELOW;
   const hasTwoLines = laneHeight >= 46;
   const height = hasTwoLines
@@ -215,7 +225,8 @@ function logOf(x: number, space: number, laneHeight: number, width: number, { ha
   const gap = laneHeight >= 64 && !isPhone ? 8 : 4;
   const stacked = hasLongNames ? 92 : isPhone ? 50 : clamp(height * 1.25, 54, isAlwaysSide(width) ? 86 : 66);
   const wish = hasTwoLines ? stacked : hasLongNames ? 136 : 100;
-  const columns = clamp(Math.floor(space / (wish + gap)), width >= THREE_COLUMNS_FROM ? 3 : 1, width >= 1500 ? 8 : 6);
+  const least = hasFreeColumn && width >= FOUR_COLUMNS_FROM ? 4 : width >= THREE_COLUMNS_FROM ? 3 : 1;
+  const columns = clamp(Math.floor(space / (wish + gap)), least, width >= 1500 ? 8 : 6);
   const pitch = space / columns;
   return { x, columns, pitch, cell: { width: pitch - gap, height }, hasTwoLines };
 }

@@ -21,6 +21,7 @@ const EN = {
   term: (term: number) => `term ${term}`,
   snapshot: ["in a snapshot", "snapshot", "snap"],
   older: "Older entries",
+  later: (count: number) => `${count} later →`,
   verbs: {
     grant: ["grant lease", "grant"],
     revoke: ["revoke lease", "revoke"],
@@ -55,7 +56,8 @@ const EN = {
     committed: ["committed", "stored"],
     store: ["its store", "store"],
   },
-  tally: (granted: number, refused: number, of: number) => `${granted} of ${of} votes, ${refused} refused`,
+  tally: (granted: number, refused: number, of: number) =>
+    `${granted} of ${of} ${of === 1 ? "vote" : "votes"}, ${refused} refused`,
   shortSays: {
     has: ["I have it."],
     wants: ["I want it."],
@@ -108,8 +110,8 @@ const EN = {
   keyless: ["has no key", "no key"],
   keylessLeases: ["Leases without a key:", "No key:", ""],
   more: "more",
-  moreKeys: (count: number) => `${count} more keys`,
-  moreClients: (count: number) => `${count} more clients`,
+  moreKeys: (count: number) => `${count} more ${count === 1 ? "key" : "keys"}`,
+  moreClients: (count: number) => `${count} more ${count === 1 ? "client" : "clients"}`,
   origin: (key: string, index: number) => [`${key}, from entry ${index}`, `${key}: entry ${index}`],
   hops: {
     gone: (key: string) => `${key} is gone`,
@@ -153,6 +155,7 @@ export const PICTURE_MESSAGES = defineMessages({
     term: (term) => `任期 ${term}`,
     snapshot: ["已存入快照", "快照"],
     older: "更早的条目",
+    later: (count) => `还有 ${count} 条 →`,
     verbs: {
       grant: ["授予租约", "授予"],
       revoke: ["撤销租约", "撤销"],

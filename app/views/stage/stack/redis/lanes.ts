@@ -17,14 +17,19 @@ export function redisLanes(view: Mirror, language: Language): Lanes {
   const newest = allWrites(view)
     .sort((a, b) => a.at - b.at || a.index - b.index)
     .at(-1);
+  // A former primary may be far ahead with writes that are lost, and must not push the new ones out of sight.
+  const last = Math.max(newest?.index ?? 0, ...primaries.map((id) => writesOn(view, id).at(-1)?.index ?? 0));
+  // Its own lane moves ahead instead, so that it still ends with its last write.
+  const leadOf = (id: ProcessId, columns: number): number =>
+    Math.max(0, (writesOn(view, id).at(-1)?.index ?? 0) - Math.max(last, columns));
   return {
     title: ["Redis"],
     about: view.memberIds.length === 1 ? messages.aboutAlone : messages.about,
     legend: { of: "dashes", text: messages.dashed },
-    // A former primary may be far ahead with writes that are lost, and must not push the new ones out of sight.
-    last: Math.max(newest?.index ?? 0, ...primaries.map((id) => writesOn(view, id).at(-1)?.index ?? 0)),
+    last,
     members: () => laneIds(view).map((id) => serverContent(view, id, language.lang)),
-    logs: (first, columns) => laneIds(view).map((id) => writesContent(view, id, first, columns, language)),
+    logs: (first, columns) =>
+      laneIds(view).map((id) => writesContent(view, id, first + leadOf(id, columns), columns, language)),
     link: ({ id: from, look }, { id: to }) =>
       look === "leader" && serversAs(view, "replica").includes(to) ? { from, to, look: "leads" } : null,
     canServe: (id) => primaries.includes(id) && isRunning(view, id),
@@ -90,6 +95,7 @@ function writesContent(view: Mirror, id: ProcessId, first: number, columns: numb
     id,
     label: messages.writesOf(id),
     cells,
+    first,
     snapshot: 0,
     filled: columns,
     barAt: null,

@@ -1,5 +1,6 @@
 /** What the ring adds around its members: the sides of a partition, and each member's note. */
 import { present, type ProcessId, sidesOf } from "../../../../../engine/index.ts";
+import { labelOf, type Labels } from "../../../../shared/link/labels.ts";
 import { shorten } from "../../../../shared/shorten.ts";
 import { inkIn, inside, obstacleAt } from "../picture/clearing.ts";
 import type { MemberContent, Tone } from "../picture/content.ts";
@@ -12,7 +13,7 @@ import { badge, figure, words } from "../picture/pieces.ts";
 import { laneAt } from "../picture/routes.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
 import type { RaftFaces } from "../picture/scene.ts";
-import type { Type } from "../picture/text-fit.ts";
+import type { Type, Wordings } from "../picture/text-fit.ts";
 import { REGISTER_MESSAGES } from "./messages.ts";
 import { VALUE_SHOWN } from "./step-text.ts";
 
@@ -47,7 +48,12 @@ export function sideMarks({ view, layout, members }: SceneContent): Mark[] {
 }
 
 /** A note stands on the ring's outside, or else on its inside. One that has no room is left out. */
-export function withRingNotes(scene: SceneContent, { members: faces, breaks }: RaftFaces, width: number): MemberFace[] {
+export function withRingNotes(
+  scene: SceneContent,
+  { members: faces, breaks }: RaftFaces,
+  width: number,
+  labels: Labels,
+): MemberFace[] {
   const { layout, members, ruler } = scene;
   const { radius } = layout;
   const middle = layout.lanes.reduce((sum, { disc }) => sum + disc.y, 0) / layout.lanes.length;
@@ -60,7 +66,7 @@ export function withRingNotes(scene: SceneContent, { members: faces, breaks }: R
   ];
   return faces.map((face, lane) => {
     const { disc } = laneAt(layout, lane);
-    const { wordings, tone } = noteOf(scene, present(members[lane], "a member"));
+    const { wordings, tone } = noteOf(scene, present(members[lane], "a member"), labelOf(labels, face.id));
     const heights = [disc.y + radius + NOTE_GAP.below, disc.y - radius - NOTE_GAP.above];
     const choices = (disc.y < middle - 1 ? heights.toReversed() : heights).flatMap((y) =>
       wordings.map((text) => {
@@ -78,11 +84,17 @@ export function withRingNotes(scene: SceneContent, { members: faces, breaks }: R
   });
 }
 
+/** A label stands before its member's note. Without room for both, only a warning takes its place. */
+export function labelled(label: string, note: Wordings, tone: Tone): Wordings {
+  return label === "" ? note : [...note.map((text) => `${label} ${text}`), ...(tone === "danger" ? note : []), label];
+}
+
 function noteOf(
   { view, language: { lang } }: SceneContent,
   { id, isAlone, note, look }: MemberContent,
+  label: string,
 ): NonNullable<MemberContent["note"]> {
-  if (isAlone) return { wordings: [PICTURE_MESSAGES[lang].noQuorum], tone: "danger" };
+  if (isAlone) return { wordings: labelled(label, [PICTURE_MESSAGES[lang].noQuorum], "danger"), tone: "danger" };
   const value = look === "down" ? "" : shorten(view.members.get(id)?.value ?? "", VALUE_SHOWN);
   return note ?? { wordings: value === "" ? [] : [REGISTER_MESSAGES[lang].applied(value), value], tone: "plain" };
 }

@@ -4,6 +4,7 @@ import { shorten } from "../../../../shared/shorten.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { RAFT_MESSAGES } from "../../raft/messages.ts";
 import type { CellContent, LogContent, MemberContent } from "../picture/content.ts";
+import { LOW_BELOW } from "../picture/faces/cell.ts";
 import { wireContents } from "../picture/link-content.ts";
 import type { Mark } from "../picture/marks.ts";
 import type { Moment } from "../picture/moment.ts";
@@ -14,15 +15,15 @@ import type { Ruler } from "../picture/text-fit.ts";
 import { type ClientFace, clientFace } from "./client-face.ts";
 import type { RegisterCounts, RegisterLayout } from "./layout.ts";
 import { REGISTER_MESSAGES } from "./messages.ts";
-import { sideMarks, withoutCrossings, withRingNotes } from "./ring-faces.ts";
+import { labelled, sideMarks, withoutCrossings, withRingNotes } from "./ring-faces.ts";
 import { LABEL, rowsHeadMarks, withRows } from "./row-faces.ts";
 import { slowLinksFace } from "./slow-links.ts";
 import { VALUE_SHOWN } from "./step-text.ts";
 
 /** A longer log has no room to spare for long values. */
 const VALUES_MEASURED = 12;
-/** A narrower cell has no room for the word. */
-const NO_OP_FROM = 44;
+/** A narrower cell has no room for “term” or “no-op”. */
+const WORD_FROM = 44;
 
 export interface RegisterScene extends Scene {
   readonly layout: RegisterLayout;
@@ -43,7 +44,10 @@ export function registerCounts(
     clients: clientIds.length,
     entries: Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex)),
     valueWidth: Math.max(0, ...widths),
-    labelWidth: Math.max(0, ...labels.map((label) => (label ? ruler.roomFor(label, LABEL) + 8 : 0))),
+    labelWidth: Math.max(
+      0,
+      ...memberIds.map((id) => labelOf(labels, id)).map((label) => (label ? ruler.roomFor(label, LABEL) + 8 : 0)),
+    ),
   };
 }
 
@@ -71,7 +75,7 @@ export function registerSceneOf(
       ...raft,
       lanes: { marks: layout.ring ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
       origins: { marks: rowsHeadMarks(content, layout) },
-      members: layout.ring ? withRingNotes(content, raft, layout.votes.x - 2) : raft.members,
+      members: layout.ring ? withRingNotes(content, raft, layout.votes.x - 2, labels) : raft.members,
       logs: withRows(content, layout, raft.logs, labels),
     };
     return { ...own, signs: { marks: [...slowLinksFace(content, own).marks, ...raft.signs.marks] } };
@@ -80,19 +84,20 @@ export function registerSceneOf(
   return { ...scene, layout, faces: { ...scene.faces, callers } };
 }
 
-/** A label gives way to a more urgent note, because the ring's row has it too. */
 function withLabel(member: MemberContent, label: string): MemberContent {
   if (label === "") return member;
-  const note = member.note ?? { wordings: [label], tone: "plain" };
-  return { ...member, label: `${member.label}, ${label}`, note };
+  const { wordings = [], tone = "plain" } = member.note ?? {};
+  return { ...member, label: `${member.label}, ${label}`, note: { wordings: labelled(label, wordings, tone), tone } };
 }
 
-/** A given entry has no value but its term, so that stands in the value's place. */
+/** A given entry has no value but its term, so that stands in the value's place. A small cell has only the number. */
 function asExercise(log: LogContent, { layout, language: { lang } }: Moment): LogContent {
+  const { width, height } = layout.log.cell;
+  const isNarrow = width < WORD_FROM;
+  const verb = isNarrow || height < LOW_BELOW ? [] : REGISTER_MESSAGES[lang].termWord;
   const cells = log.cells.map((cell): CellContent => {
-    if (cell.name === `t${cell.term}`)
-      return { ...cell, verb: REGISTER_MESSAGES[lang].termWord, name: String(cell.term) };
-    const isCut = cell.name === RAFT_MESSAGES[lang].noOp && layout.log.cell.width < NO_OP_FROM;
+    if (cell.name === `t${cell.term}`) return { ...cell, verb, name: String(cell.term) };
+    const isCut = cell.name === RAFT_MESSAGES[lang].noOp && isNarrow;
     return isCut ? { ...cell, name: "", glyph: "crown" } : cell;
   });
   return { ...log, cells };

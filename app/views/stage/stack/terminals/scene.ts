@@ -77,8 +77,13 @@ export const terminalCounts = (members: number): Counts => ({
 });
 
 /** The terminals grow while the latest one has a pasted block or a table that does not fit. */
-export function terminalLayout(room: Room, { memberIds }: Mirror, latest: ConsoleView | undefined): Layout {
-  const counts = terminalCounts(memberIds.length);
+export function terminalLayout(
+  room: Room,
+  { memberIds }: Mirror,
+  latest: ConsoleView | undefined,
+  hasFreeColumn = false,
+): Layout {
+  const counts = { ...terminalCounts(memberIds.length), hasFreeColumn };
   const usual = layoutOf(room, counts);
   if (latest === undefined) return usual;
   const lines = latestLines(latest);

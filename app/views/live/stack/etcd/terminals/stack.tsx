@@ -68,7 +68,7 @@ function TerminalPicture({ layers, cause, room, typing, hasHints }: PictureProps
   const { view, etcd, model } = layers;
   const typed = useTerminalControls(layers, typing, hasHints);
   const latest = terminalsOf(etcd).find(({ id }) => id === typed.options.recent[0]);
-  const layout = terminalLayout(room, view, latest);
+  const layout = terminalLayout(room, view, latest, hasHints);
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
   const expectsEntry = hasHints && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
   const options = { ...cause, ...typed.options, first, pointed, expectsEntry, hasControls: true };

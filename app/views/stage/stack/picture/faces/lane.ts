@@ -2,6 +2,7 @@
 import type { MemberContent } from "../content.ts";
 import { LANE_RIM } from "../layout.ts";
 import { blend, type Corners, type Edge, type Hatching, type Paint, plate, type PlateMark } from "../marks.ts";
+import type { Piece } from "../pieces.ts";
 import { laneAt } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import { tonesOf } from "./tones.ts";
@@ -36,4 +37,18 @@ export function laneMark(scene: SceneContent, { look, isAlone }: MemberContent, 
   };
   const wash = WASHES[look];
   return plate(box, { radius, fill: wash === null ? undefined : fill(wash), edge: edges[look] });
+}
+
+/** Gives words the colour of their lane as a ground, so that wires and trails pass behind them. */
+export function onLane(scene: SceneContent, lane: number, text: Piece): Piece {
+  const { look = "down", isAlone = false } = scene.members[lane] ?? {};
+  const wash = isAlone ? null : WASHES[look];
+  const { width, height } = text;
+  const fill = wash === null ? "paper" : tonesOf(scene).fill(wash);
+  const marksAt: Piece["marksAt"] = (corner, anchor) => [
+    // In another font, the words may be a little wider.
+    plate({ ...corner, width: 1.06 * width, height }, { radius: 0, fill }),
+    ...text.marksAt(corner, anchor),
+  ];
+  return width === 0 ? text : { width, height, marksAt };
 }

@@ -11,6 +11,7 @@ import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
 import { type CellFace, cellFace } from "./cell.ts";
 import { HEADING_GAP, headingOf, REMARK } from "./heading.ts";
+import { onLane } from "./lane.ts";
 import { DOWN, tonesOf } from "./tones.ts";
 
 /** Its own marks stand where it has no entries. */
@@ -61,21 +62,22 @@ export function logFace(scene: SceneContent, log: LogContent, lane: number): Log
     id,
     label: log.label,
     part: ["log", id],
-    marks: remarkOf(scene, log, first),
+    marks: remarkOf(scene, log, lane, first),
     cells: cells.map((cell) => cellFace(scene, lane, cell, tones)),
     commitBar: barAt === null ? null : { box: bar, marks: [plate(bar, { fill: tones.fill("ink") })] },
     count: count && countFace(scene, count, countOf(layout, lane, filled)),
   };
 }
 
-function remarkOf(scene: SceneContent, { snapshot, note }: LogContent, first: Box): readonly Mark[] {
+function remarkOf(scene: SceneContent, { snapshot, note }: LogContent, lane: number, first: Box): readonly Mark[] {
   const { ruler, language } = scene;
   const { pitch, columns, hasTwoLines } = scene.layout.log;
   const ink = tonesOf(scene).ink("ink-2");
   const box = { ...first, width: first.width + ((snapshot || columns) - 1) * pitch };
   const lines = hasTwoLines ? 2 : 1;
   const fitting = note.find((one) => ruler.wrap(one, SMALL, box.width).length <= lines) ?? note.at(-1) ?? "";
-  if (snapshot === 0) return placeIn(words(ruler, fitting, SMALL, ink, { room: box.width, lines }), box, "start");
+  if (snapshot === 0)
+    return placeIn(onLane(scene, lane, words(ruler, fitting, SMALL, ink, { room: box.width, lines })), box, "start");
   const text = ruler.fit(PICTURE_MESSAGES[language.lang].snapshot, SMALL, box.width - 4);
   return [
     plate(box, { radius: 8, fill: "raised", edge: { paint: "line-strong", width: 1.5 } }),
@@ -114,12 +116,17 @@ export function footFace(scene: SceneContent): FootFace {
 
   const isBar = lanes.legend.of === "bar";
   const sampleWidth = isBar ? COMMIT_BAR.width : LEGEND.barHeight;
-  const legendWidth = ruler.roomFor(lanes.legend.text, SMALL) + sampleWidth + LEGEND.gap + 1;
+  // While the logs are scrolled back, the number of later entries takes the legend's place.
+  const later = lanes.last - (scene.first + log.columns - 1);
+  const legendText = later > 0 ? PICTURE_MESSAGES[scene.language.lang].later(later) : lanes.legend.text;
+  const legendWidth = ruler.roomFor(legendText, SMALL) + sampleWidth + LEGEND.gap + 1;
   const legendX = width - Math.max(legendWidth, isSide ? laneAt(layout, 0).tail.width + 5 : 0);
   const sample = { x: legendX, y: y - LEGEND.barHeight / 2, width: sampleWidth, height: LEGEND.barHeight };
   const legend = [
-    plate(sample, isBar ? { fill: ink } : { radius: 3, edge: { paint: ink, width: 1.5, style: "dashed" } }),
-    ...place(words(ruler, lanes.legend.text, SMALL, "ink-3"), { x: legendX + sampleWidth + LEGEND.gap, y }),
+    ...(later > 0
+      ? []
+      : [plate(sample, isBar ? { fill: ink } : { radius: 3, edge: { paint: ink, width: 1.5, style: "dashed" } })]),
+    ...place(words(ruler, legendText, SMALL, later > 0 ? ink : "ink-3"), { x: legendX + sampleWidth + LEGEND.gap, y }),
   ];
 
   // Where the store stands below, a trail crosses this row on its way to the bay.
@@ -137,7 +144,7 @@ export function footFace(scene: SceneContent): FootFace {
   return {
     marks: scene.isRaftCovered ? [] : [...marks, ...placeIn(about, rest, "start")],
     // On its way to a store below, a trail would cross the legend.
-    legend: { marks: hasLogs && (isSide || scene.chain === null) ? legend : [] },
+    legend: { marks: hasLogs && (isSide || scene.chain === null || later > 0) ? legend : [] },
     indexes: hasLogs && isSide ? indexFaces(scene) : [],
     help: help && figure(help, { x: helpX, y }),
     older: hasOlder

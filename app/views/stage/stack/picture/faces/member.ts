@@ -11,6 +11,7 @@ import { badge, coin, column, figure, place, placeIn, row, sign, words } from ".
 import { laneAt, tallyOf } from "../routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../text-fit.ts";
+import { onLane } from "./lane.ts";
 import { type Tones, tonesOf } from "./tones.ts";
 
 export interface DiscFace extends Figure, Pick<MemberContent, "look" | "label"> {
@@ -241,8 +242,9 @@ function noteOf(scene: SceneContent, member: MemberContent, lane: number, hasRow
     });
     return place(text !== "" && alarm, start);
   }
-  // Without a row, the disc's colour and sign show the usual roles.
-  const showsRole = !hasRoleOnDisc(scene, role) && (hasRow || ["paused", "learner", "down"].includes(look));
+  // Without a row, the disc's colour, ring and sign show Raft's usual roles. They show none of another system's.
+  const isUsual = member.term !== null && !["paused", "learner", "down"].includes(look);
+  const showsRole = !hasRoleOnDisc(scene, role) && (hasRow || !isUsual);
   const choices = [
     ...(note?.wordings.map((text) => ({ text, tone: note.tone })) ?? []),
     ...(showsRole ? [{ text: role, tone: look === "down" ? "danger" : "plain" } as const] : []),
@@ -251,5 +253,8 @@ function noteOf(scene: SceneContent, member: MemberContent, lane: number, hasRow
   if (chosen === undefined) return [];
   const paints: Record<Tone, Paint> = { plain: tonesOf(scene).ink("ink-2"), asking: "asking", danger: "danger-ink" };
   const type = ruler.shrink(chosen.text, { size, weight: 500 }, room - 12);
-  return place(words(ruler, chosen.text, type, paints[chosen.tone]), { ...start, x: start.x + 3.2 });
+  return place(onLane(scene, lane, words(ruler, chosen.text, type, paints[chosen.tone])), {
+    ...start,
+    x: start.x + 3.2,
+  });
 }
