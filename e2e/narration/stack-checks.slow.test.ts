@@ -4,8 +4,9 @@ import { loadLang } from "../../app/i18n/language.ts";
 import { leaderId } from "../../app/shared/view/facts.ts";
 import { type Command, type ProcessId, type RunSpec, SECOND } from "../../engine/index.ts";
 import { labRunConfig, usualProgramOf, withProgram } from "../../engine/lock-labs.ts";
-import { ruleFor } from "./stack/rule.ts";
-import { isTrueSentence, RULES, sentencesIn } from "./stack/sentences.ts";
+import { ETCD } from "./stack/etcd/contract.ts";
+import { isTrue, ruleFor, sentencesIn } from "./stack/rule.ts";
+import { RULES } from "./stack/sentences.ts";
 import type { Shown } from "./stack/shown.ts";
 import { QUEUE, TERMINALS, Watched } from "./stack/testing.ts";
 
@@ -16,7 +17,7 @@ beforeAll(() => loadLang("en"));
 
 /** @param script a number is a time to watch, `skip` passes one unseen, and `$` begins a typed line */
 async function watchedAfter(spec: RunSpec, script: string, distort = (shown: Shown) => shown) {
-  const watched = new Watched(spec);
+  const watched = new Watched(ETCD, spec);
   watched.distort = distort;
   await watched.skip(spec.config.lab?.warmUp ?? 5 * SECOND);
   for (const line of script.split("; ")) {
@@ -93,6 +94,8 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "B must wait for Raft",
       "A’s lease has expired",
       "B’s lease has expired, so it is no longer queued",
+      "B’s key was deleted, so it is no longer queued",
+      "B’s lease has ended, so it is no longer queued",
       "The leader looks for expired leases every 0.5 s, and then revokes them through the log",
       "The leader proposed its revocation as entry 8",
       "A’s key stays until the leader hears that a majority has it",
@@ -170,9 +173,10 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
 
 describe("false sentences", () => {
   it.each(LIES)("are rejected in run %#", async (spec, script, lines) => {
-    const { truth, queue, lies } = await watchedAfter(spec, script);
-    expect([...lies]).toEqual([]);
-    expect(lines.filter((line) => isTrueSentence(sentencesIn(line).at(-1)!, { truth, queue, line }))).toEqual([]);
+    const watched = await watchedAfter(spec, script);
+    const { truth, queue } = await watched.moment();
+    expect(watched.failures()).toBe("");
+    expect(lines.filter((line) => isTrue(sentencesIn(line).at(-1)!, { truth, queue, line }, RULES))).toEqual([]);
   });
 
   it("reach every rule", () => {
@@ -262,6 +266,16 @@ it.each<[string, RunSpec, script: string, (shown: Shown) => Shown, RegExp]>([
     /^B: I’m waiting for A\.$/,
   ],
   [
+    "a number that was not computed",
+    QUEUE,
+    "0.1",
+    (shown) => ({
+      ...shown,
+      cards: shown.cards.map((card) => ({ ...card, description: "It expired Infinity s ago." })),
+    }),
+    /Infinity/,
+  ],
+  [
     "a store that hides the fourth key",
     QUEUE,
     NO_QUORUM,
@@ -286,6 +300,6 @@ it.each<[string, RunSpec, script: string, (shown: Shown) => Shown, RegExp]>([
     /is followed by its reason/,
   ],
 ])("the contract catches %s", async (_, spec, script, distort, lie) => {
-  expect([...(await watchedAfter(spec, script)).lies]).toEqual([]);
+  expect((await watchedAfter(spec, script)).failures()).toBe("");
   expect([...(await watchedAfter(spec, script, distort)).lies.keys()]).toContainEqual(expect.stringMatching(lie));
 });

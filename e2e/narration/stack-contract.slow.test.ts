@@ -11,12 +11,14 @@ import { DECLARED, labRunConfig, usualProgramOf, withClients, withProgram } from
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { recordedPlot } from "../../engine/story/annotation.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
-import { pick, QUEUE, TERMINALS, Watched } from "./stack/testing.ts";
+import { ETCD } from "./stack/etcd/contract.ts";
+import { pick } from "./stack/faults.ts";
+import { missedWrongNames, QUEUE, seedsOf, TERMINALS, Watched } from "./stack/testing.ts";
 
 const ON_ETCD = DECLARED.filter(({ lock }) => ["etcd", "kubernetes"].includes(lock.system));
 /** The full tier takes the last program of each lock, and the long tier all. */
 const CHECKED = ON_ETCD.filter(({ lock }, i) => lock !== ON_ETCD[i + 1]?.lock || process.env["NARRATION"] === "all");
-const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? 1) }, (_, i) => i + 1);
+const SEEDS = seedsOf(1);
 const A = "c1" as ProcessId;
 const N1 = "n1" as ProcessId;
 
@@ -26,15 +28,34 @@ it.each(CHECKED.flatMap((program) => SEEDS.map((seed) => ({ ...program, seed }))
   "$id, seed $seed",
   async (program) => {
     const lab = withProgram(QUEUE.config.lab!, program);
-    const watched = new Watched({ seed: program.seed, config: labRunConfig(lab) });
+    const watched = new Watched(ETCD, { seed: program.seed, config: labRunConfig(lab) });
     await watched.skip(lab.warmUp);
     await watched.watch(SECOND);
-    await watched.suffer(rngFor(program.seed, program.id), (span) => watched.watch(span));
+    await watched.suffer(rngFor(program.seed, program.id));
     await watched.watch(5 * SECOND);
-    expect([...watched.lies]).toEqual([]);
-    expect(watched.said.size).toBeGreaterThan(8);
+    expect(watched.failures()).toBe("");
   },
 );
+
+it.each(SEEDS)("a queue that has run for two minutes, seed %d", async (seed) => {
+  const watched = new Watched(ETCD, { ...QUEUE, seed });
+  await watched.suffer(rngFor(seed, "unseen"), (span) => watched.skip(span));
+  await watched.skip(120 * SECOND - watched.view.at);
+  await watched.suffer(rngFor(seed, "long"));
+  expect(watched.failures()).toBe("");
+});
+
+it("the contract catches every wrong name in the steps of a handover, an expiry and an election", async () => {
+  const watched = new Watched(ETCD, QUEUE);
+  await watched.skip(40 * SECOND);
+  const { missed, planted } = await missedWrongNames(watched, async () => {
+    await watched.watch(6 * SECOND);
+    watched.command({ type: "pause", process: watched.view.lab!.queue[0]!.client! }, { type: "crash", process: N1 });
+    await watched.watch(10 * SECOND);
+  });
+  expect(missed, missed.join()).toEqual([]);
+  expect(planted).toBeGreaterThan(12);
+});
 
 it.each<[string, Command[], number]>([
   ["A’s key stays until the leader hears that a majority has it", [{ type: "pause", process: A }], 9],
@@ -55,12 +76,12 @@ it.each<[string, Command[], number]>([
     9,
   ],
 ])("the queue says: %s", async (sentence, commands, seconds) => {
-  const watched = new Watched(QUEUE);
+  const watched = new Watched(ETCD, QUEUE);
   // After a partition at this time, the old leader still answers a renewal when the new one has been elected.
   await watched.skip(7_500 * MS);
   for (const command of commands) watched.run.command(command);
   await watched.watch(seconds * SECOND);
-  expect([...watched.lies]).toEqual([]);
+  expect(watched.failures()).toBe("");
   expect([...watched.said]).toContain(sentence);
 });
 
@@ -69,7 +90,7 @@ it.each(["etcd-fair", "etcd-txn", "optimistic", "kube-lease"])(
   async (id) => {
     const lab = withClients(withProgram(QUEUE.config.lab!, usualProgramOf(id)), id === "etcd-fair" ? 5 : 3);
     const spec = { seed: 2, config: labRunConfig(lab) };
-    const watched = new Watched(spec);
+    const watched = new Watched(ETCD, spec);
     const views = [];
     await watched.skip(lab.warmUp);
     for (const process of [null, watched.view.status.leader, A]) {
@@ -119,7 +140,7 @@ const COMMANDS = [
 
 it.each(SEEDS.flatMap((seed) => [2 * seed, 2 * seed + 1]))("random etcdctl commands, seed %d", async (seed) => {
   const rng = rngFor(seed, "commands");
-  const watched = new Watched({ ...TERMINALS, seed });
+  const watched = new Watched(ETCD, { ...TERMINALS, seed });
   const type = async (span: number) => {
     watched.type(rng.between(0, 3) === 0 ? randomTransaction(rng).join("\n") : pick(rng, COMMANDS));
     await watched.watch(span);
@@ -129,7 +150,7 @@ it.each(SEEDS.flatMap((seed) => [2 * seed, 2 * seed + 1]))("random etcdctl comma
   await watched.watch(SECOND);
   for (let i = 0; i < 40; i++) await type(pick(rng, [200 * MS, 200 * MS, 5 * SECOND]));
   await watched.suffer(rng, type);
-  expect([...watched.lies]).toEqual([]);
+  expect(watched.failures()).toBe("");
   for (const pattern of [/^try to put /, /^Watch events went/, /had no effect$/, /lease expired$/])
     expect([...watched.said]).toContainEqual(expect.stringMatching(pattern));
 });
@@ -137,7 +158,7 @@ it.each(SEEDS.flatMap((seed) => [2 * seed, 2 * seed + 1]))("random etcdctl comma
 it.each(SEEDS.flatMap((seed) => [0, 1, 2, 3, 4, 5].map((i) => 6 * seed + i)))(
   "the healed queue moves again, seed %d",
   async (seed) => {
-    const watched = new Watched(QUEUE);
+    const watched = new Watched(ETCD, QUEUE);
     await watched.skip(6 * SECOND);
     await watched.suffer(rngFor(seed, "queue"), (span) => watched.skip(span));
     const healedAt = watched.view.at;

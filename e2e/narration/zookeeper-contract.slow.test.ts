@@ -1,26 +1,22 @@
 /** Under seeded random faults, all that ZooKeeper's picture shows must be true of its servers. */
 import { beforeAll, expect, it } from "vitest";
 import { loadLang } from "../../app/i18n/language.ts";
-import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../app/shared/view/mirror.ts";
-import { lastSoundGrant, stageCrash } from "../../app/views/live/stack/before-copy/stage.ts";
-import { ScriptedRun } from "../../app/views/stage/stack/testing.ts";
 import { rngFor } from "../../engine/base/rng.ts";
-import { MS, SECOND } from "../../engine/index.ts";
+import { SECOND } from "../../engine/index.ts";
 import { declarationOf } from "../../engine/labs/catalog.ts";
 import { labRunConfig, withProgram } from "../../engine/lock-labs.ts";
 import type { Shown } from "./stack/shown.ts";
-import { QUEUE, Watched } from "./stack/testing.ts";
-import { WatchedZooKeeper } from "./stack/zookeeper/testing.ts";
+import { missedWrongNames, QUEUE, seedsOf, Watched } from "./stack/testing.ts";
+import { ZOOKEEPER } from "./stack/zookeeper/contract.ts";
 
-const USUAL_SEEDS = process.env["NARRATION"] === "all" ? 5 : 1;
-const SEEDS = Array.from({ length: Number(process.env["STACK_SEEDS"] ?? USUAL_SEEDS) }, (_, i) => i + 1);
+const SEEDS = seedsOf(5);
 const VARIANTS = ["mended", "published", "herd", "expired-only", "asks-owner"];
 
 beforeAll(() => loadLang("en"));
 
 async function started(variant: string, seed = 1) {
   const lab = withProgram(QUEUE.config.lab!, declarationOf(`zookeeper-${variant}`)!);
-  const watched = new WatchedZooKeeper({ seed, config: labRunConfig(lab) });
+  const watched = new Watched(ZOOKEEPER, { seed, config: labRunConfig(lab) });
   await watched.skip(lab.warmUp);
   return watched;
 }
@@ -29,26 +25,18 @@ it.each(VARIANTS.flatMap((variant) => SEEDS.map((seed) => [variant, seed] as con
   "%s, seed %d",
   async (variant, seed) => {
     const watched = await started(variant, seed);
-    const played: Mirror[] = [];
+    // The views keep only the latest entries, holds and sessions.
+    if (variant === "asks-owner") await watched.skip(120 * SECOND);
     await watched.watch(SECOND);
-    await watched.suffer(rngFor(seed, variant), async (span) => {
-      await watched.watch(span);
-      played.push(watched.view);
-      await watched.skip(MS);
-    });
+    await watched.suffer(rngFor(seed, variant));
     const healedAt = watched.view.at;
     await watched.watch(5 * SECOND);
-    expect([...watched.lies]).toEqual([]);
-    expect(watched.said.size).toBeGreaterThan(20);
+    expect(watched.failures(20)).toBe("");
 
     await watched.skip(60 * SECOND);
     const holders = watched.view.lab!.believed.filter(({ from }) => from > healedAt).map(({ client }) => client);
     expect(new Set(holders).size).toBe(3);
-
-    for (const view of played.reverse()) {
-      watched.run.seek(view.at);
-      expect(applyDelta(EMPTY_MIRROR, watched.run.keyframe()).zookeeper).toEqual(view.zookeeper);
-    }
+    for (const { played, rebuilt } of watched.afterSeeking()) expect(rebuilt).toEqual(played);
   },
 );
 
@@ -88,19 +76,17 @@ it.each<[string, (shown: Shown) => Partial<Shown>]>([
   expect(lies.size).toBeGreaterThan(0);
 });
 
-it.each([
-  ["zookeeper-mended", WatchedZooKeeper],
-  ["etcd-fair-mended", Watched],
-])("%s is true of a crash before the copy", async (program, Checked) => {
-  const scripted = await ScriptedRun.of(`run program=${program}; at 8`);
-  await stageCrash(scripted.player, lastSoundGrant(scripted.view) as number);
-  const watched = new Checked(scripted.spec);
-  for (const { at, command } of scripted.run.commands) {
-    await watched.skip(at - watched.view.at);
-    watched.run.command(command);
-    await watched.watch(8 * MS);
-  }
-  await watched.watch(12 * SECOND);
-  expect([...watched.lies]).toEqual([]);
-  expect([...watched.said].join()).toMatch(/nobody is told OK.*no client relies on it/);
+it("the contract catches every wrong name in the steps of a handover, an expiry and an election", async () => {
+  const watched = await started("mended");
+  await watched.skip(40 * SECOND);
+  const { missed, planted } = await missedWrongNames(watched, async () => {
+    await watched.watch(6 * SECOND);
+    watched.command(
+      { type: "pause", process: watched.view.lab!.queue[0]!.client! },
+      { type: "crash", process: watched.view.status.leader! },
+    );
+    await watched.watch(14 * SECOND);
+  });
+  expect(missed, missed.join()).toEqual([]);
+  expect(planted).toBeGreaterThan(10);
 });

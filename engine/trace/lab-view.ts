@@ -5,7 +5,7 @@
  * It is the same for every system. An etcd revision, a ZooKeeper sequence number and a Redis token all serve to order
  * the queue or identify an owner.
  */
-import type { Micros } from "../base/units.ts";
+import { type Micros, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { ProcessLiveness } from "./liveness.ts";
 
@@ -63,6 +63,14 @@ export interface Setback {
   readonly wasWorking: boolean;
   /** Its own deadline had passed. */
   readonly wasLate: boolean;
+  /** Why the servers no longer had its entry, if they had lost it by then. */
+  readonly ending?: HoldEnding;
+}
+
+/** The servers have dropped a client's entry, which held the lock or was queued for it. */
+export interface Loss {
+  readonly at: Micros;
+  readonly ending: HoldEnding;
 }
 
 export interface LabClientView {
@@ -73,8 +81,11 @@ export interface LabClientView {
   readonly threads: readonly ThreadView[];
   /** `working`: the client believes it holds the lock and is in its critical section. */
   readonly state: "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
-  /** The state in which its last round ended, until the next one has started. */
-  readonly ended?: LabClientView["state"];
+  /**
+   * What to show in place of `not-started` at the start of a later round: the state in which the last one ended, and
+   * `acquiring` from its first request on.
+   */
+  readonly shownState?: LabClientView["state"];
   /** The program's variables (key, revision, lease, watches), in the order in which they were first set. */
   readonly variables: readonly { readonly name: string; readonly value: string }[];
   readonly believes: boolean;
@@ -91,8 +102,13 @@ export interface LabClientView {
   readonly held: boolean;
   /** Why its program failed. */
   readonly error: string | null;
-  /** The last time that it gave up, until it restarts. */
+  /**
+   * When its present attempt began. An attempt lasts until the client asks for the lock again, or restarts. The next
+   * two fields belong to the attempt and go with it, so nothing of an earlier turn can be told about this one.
+   */
+  readonly askedAt?: Micros;
   readonly setback?: Setback;
+  readonly loss?: Loss;
   /** Number of watch events that woke the client while it waited. */
   readonly notifications: number;
   /** The last list of the queue that the client received. */
@@ -276,6 +292,10 @@ export interface LabView {
   readonly isHolderUnknown?: true;
   /** Clients come back for the lock after their program has ended. */
   readonly isEndless?: true;
+  /** How many replicas must confirm a client's key before it begins to work. Absent if it waits for none. */
+  readonly replicasAwaited?: number;
+  /** When any client last gave up. */
+  readonly setbackAt?: Micros;
   /** The servers that act as a primary, in the order of their promotion. */
   readonly primaries: readonly ProcessId[];
   readonly clients: readonly LabClientView[];
@@ -310,6 +330,8 @@ export const LEASES_SHOWN = 64;
 export const HOLDS_SHOWN = 200;
 export const LISTED_SHOWN = 3;
 export const WRITES_SHOWN = 40;
+/** A setback is news for this long, unless its client asks again sooner. */
+export const SETBACK_SHOWN: Micros = 4 * SECOND;
 
 /** A client's write to the resource, as the trace has it on the wire. */
 export interface WriteRequest {

@@ -22,6 +22,8 @@ export interface TimerView {
   readonly kind: "election" | "heartbeat";
   readonly setAt: Micros;
   readonly firesAt: Micros;
+  /** Set if the timer has stood still since a message last restarted it, at `restartedAt`. */
+  readonly stop?: { readonly by: "disk" | "pause"; readonly restartedAt: Micros };
 }
 
 export interface LogCell {

@@ -102,6 +102,7 @@ export function leaseView(id: string, grantedTo: ProcessId | null, given: Partia
   return {
     id,
     grantedTo,
+    grantedAt: 0,
     ttl: 10,
     expiresAt: null,
     renewedAt: 0,

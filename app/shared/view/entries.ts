@@ -21,3 +21,6 @@ export function counts(
 export function entryLabel({ kind, label }: LogCell, noOp: string): string {
   return kind === "no-op" ? noOp : label;
 }
+
+/** An entry of the logs that the run began with. Its value only repeats its term, so several entries share it. */
+export const isTyped = ({ term, label }: Pick<LogCell, "term" | "label">): boolean => label === `t${term}`;

@@ -99,9 +99,20 @@ export function verdictOf({ overlaps, held, clients, queue, goal, isEndless, ter
 const hasEnded = ({ state, liveness }: LabClientView): boolean =>
   ["done", "gave-up", "failed"].includes(state) || isDown(liveness);
 
+/** Whether an identity is one of a queue's keys or znodes. A lock with one key knows its holder by a lease or a value. */
+export const isQueueEntry = ({ lab, lock }: LabView, identity: string | null): boolean =>
+  lab === "zookeeper" || identity?.startsWith(`${lock}/`) === true;
+
+/** Whether a client still waits for its turn, although the queue has lost its entry. */
+export function hasLapsed(lab: LabView, { state, liveness, loss, identity }: LabClientView): boolean {
+  return state === "waiting" && loss !== undefined && !isDown(liveness) && isQueueEntry(lab, identity);
+}
+
 /** The clients that wait for another's turn to end, with those in the queue first. */
 export function waitersOf(lab: LabView): { readonly waiters: readonly ProcessId[]; readonly areQueued: boolean } {
-  const rows = rowsOf(lab).filter((row) => row.client?.standing === "waiting" && standsForClient(row));
+  const rows = rowsOf(lab).filter(
+    (row) => row.client?.standing === "waiting" && standsForClient(row) && !hasLapsed(lab, row.client),
+  );
   return {
     waiters: rows.flatMap(({ client }) => client?.id ?? []),
     areQueued: rows.every(({ place }) => place !== null),

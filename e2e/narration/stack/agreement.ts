@@ -1,25 +1,51 @@
 /** The parts of the picture must agree with each other, and with the members' own state. */
 import { lastMove } from "../../../app/views/stage/stack/chain.ts";
 import { MS } from "../../../engine/index.ts";
+import { brokenTextsIn } from "../broken-values.ts";
 import { isTrueName, isTrueOutcome } from "./cells.ts";
-import { type Facts, isSameSet, letterOf } from "./rule.ts";
-import { isTrueSentence, sentencesIn } from "./sentences.ts";
+import type { Told } from "./contract.ts";
+import { type Facts, isTrue, letterOf, type Rule, sentencesIn } from "./rule.ts";
 import type { Shown } from "./shown.ts";
 import { quotes } from "./store-rules.ts";
+import type { Truth } from "./truth.ts";
 
 /** What the picture says or implies, and whether that is true. */
 export type Claim = readonly [text: string, isTrue: boolean];
 
-export interface Moment extends Omit<Facts, "line"> {
-  readonly shown: Shown;
+export interface Moment<Known = Truth, Picture = Shown> extends Omit<Facts<Known>, "line"> {
+  readonly shown: Picture;
   /** The words that each entry, and each chain's token, had when it was first seen. */
   readonly names: Map<string, string>;
+  readonly news: Map<string, "shown" | "over">;
+  /** Since when each client has waited in vain for one thing. */
+  readonly stalledSince: Map<string, { readonly what: string; readonly at: number }>;
 }
 
-function headline({ shown: { title, detail }, ...facts }: Moment): Claim[] {
-  return [title, detail].flatMap((line) =>
-    sentencesIn(line).map((sentence): Claim => [sentence, isTrueSentence(sentence, { ...facts, line })]),
-  );
+/** Judges each sentence of the headline, and of the words beside a lock's only key. */
+export function sentences<Known>(rules: readonly Rule<Known>[], hasBeside = false): (moment: Moment<Known>) => Claim[] {
+  return ({ shown: { title, detail, beside }, ...facts }) =>
+    [title, detail, hasBeside ? beside : ""].flatMap((line) =>
+      sentencesIn(line).map((sentence): Claim => [sentence, isTrue(sentence, { ...facts, line }, rules)]),
+    );
+}
+
+const NEWS = /^n\d (?:is elected for term \d+|is the new (?:leader|primary)|has restarted)|^n\d’s last write is lost/;
+
+/** News that has left the headline may come back only if its event has happened again. */
+export function newsOnce({ shown: { title, detail }, truth, news }: Moment): Claim[] {
+  const told = [title, detail]
+    .flatMap((line) => NEWS.exec(line)?.[0] ?? [])
+    .map((words) => `${words}, at ${truth.takenOverAt}`);
+  const claims = told.map((words): Claim => [`“${words}” is told once`, news.get(words) !== "over"]);
+  for (const words of news.keys()) news.set(words, "over");
+  for (const words of told) news.set(words, "shown");
+  return claims;
+}
+
+/** No text may hold a value that a program has failed to compute. */
+export function wellFormed(shown: Told & Partial<Shown>): Claim[] {
+  const { title, detail, steps, tokens: faces, members, logs, cards, keys, beside } = shown;
+  return brokenTextsIn([title, detail, steps, faces, members, logs, cards, keys, beside]).map((text) => [text, false]);
 }
 
 const ELECTING = /^(?:The cluster has no leader|n\d starts|Several members|A split vote|n\d is elected|Two leaders)/;
@@ -43,6 +69,7 @@ function isSameEvent({ shown: { title, detail, chain, view }, truth }: Moment): 
   const [first] = chain?.legs ?? [];
   if (chain?.kind === "election") return ELECTING.test(title);
   if (chain?.kind === "catch-up") return title.startsWith(`The leader brings ${first?.to} up to date`);
+  if (view.lab !== null && chain?.entry?.stage === "lost" && /^n\d is elected/.test(title)) return true;
   // A lock's state is the outcome of the request, so only other events are ruled out.
   if (view.lab !== null) return !ELECTING.test(title) && !PAST_DAMAGE.test(title);
   const call = truth.calls.get(first?.cause && "call" in first.cause ? first.cause.call : "");
@@ -68,33 +95,6 @@ function stuckSteps({ shown: { chain, steps, isReason }, truth }: Moment): Claim
   const hasCause = truth.member(asked) !== undefined && !truth.reachesQuorum(asked) && stuck !== steps[4];
   if (!isReason && (!hasCause || truth.at < lastMove(chain.legs) + SETTLES)) return [];
   return [[`“${stuck.text}” is followed by its reason, and by no step`, isReason && stuck === steps.at(-1)]];
-}
-
-export function believers({ shown: { title, cards }, truth }: Moment): Claim[] {
-  const claiming = cards.filter(({ hasPadlock }) => hasPadlock).map(({ name }) => name);
-  if (claiming.length < 2) return [];
-  const namesAll = claiming.every((name) => new RegExp(`\\b${name}\\b.* think they hold`).test(title));
-  return [
-    [`the cards of ${claiming.join()} have padlocks`, isSameSet(claiming, truth.believers)],
-    [`“${title}” names ${claiming.join()}`, namesAll || /overwrote|Fencing refused/.test(title)],
-  ];
-}
-
-function waiters({ shown: { cards }, truth, queue }: Moment): Claim[] {
-  return cards.flatMap(({ name, says: [says = ""] }): Claim[] => {
-    const [, whose, old] = /^I’m waiting for (\w|my)(?:’s)?( old key)?\.$/.exec(says) ?? [];
-    const { key, owner = "" } = queue.find((one) => one.key === truth.watched.get(name)) ?? {};
-    if (whose === undefined || key === undefined) return [];
-    // The key of a client that has stopped is old only once that client has come back with another.
-    const current = truth.identities.get(owner) ?? key;
-    const hasStopped = truth.identities.get(owner) == null;
-    return [
-      [
-        `${name}: ${says}`,
-        owner === (whose === "my" ? name : whose) && (hasStopped || (old !== undefined) === (current !== key)),
-      ],
-    ];
-  });
 }
 
 function cells({ shown: { logs, view }, truth, names }: Moment): Claim[] {
@@ -178,6 +178,4 @@ function store({ shown, truth, queue }: Moment): Claim[] {
   ];
 }
 
-const CHECKS = [headline, headlineAndSteps, stuckSteps, believers, waiters, cells, tokens, counts, roles, store];
-
-export const claimsOf = (moment: Moment): Claim[] => CHECKS.flatMap((check) => check(moment));
+export const ETCD_AGREEMENTS = [newsOnce, headlineAndSteps, stuckSteps, cells, tokens, counts, roles, store];

@@ -1,4 +1,5 @@
 /** The sentences about the members, and about a request that they hold up. */
+import { SECOND } from "../../../engine/index.ts";
 import { type Facts, idOf, isTrue, letterOf, listed, type Rule } from "./rule.ts";
 import type { TrueMember, Truth } from "./truth.ts";
 
@@ -12,6 +13,25 @@ function reachesLeader(truth: Truth, id: string): boolean {
 
 function isNewLeader({ truth: { leader, members } }: Facts): boolean {
   return leader !== undefined && leader.term > 1 && members.every(({ commit }) => commit <= leader.log.length);
+}
+
+/** An election is news for a few seconds, or for as long as its no-op waits for a slow disk. */
+export function isJustElected({ truth }: Pick<Facts, "truth">): boolean {
+  const { leader, takenOverAt } = truth;
+  const noOp = truth.entries.find(({ term }) => term === leader?.term);
+  return (
+    leader !== undefined && leader.term > 1 && (truth.isRecent(takenOverAt, 5 * SECOND) || !truth.isCommitted(noOp))
+  );
+}
+
+const wasJustBehind = ({ truth }: Facts, id: string): boolean => truth.isRecent(truth.behindAt.get(id), SECOND);
+
+/** The loss of a write is news until its client asks again, or another client gets the lock. */
+function isJustLost({ truth }: Facts, id: string): boolean {
+  const entry = truth.logs.get(id)?.at(-1);
+  if (entry === undefined || truth.isCommitted(entry) || truth.committed[entry.index] === undefined) return false;
+  const since = [truth.askedAt.get(truth.clientOf(entry) ?? ""), ...truth.believedAt.values()];
+  return since.every((at = 0) => at <= truth.takenOverAt);
 }
 
 /** Each way to end a sentence about a request that is held up, and its test for that client and member. */
@@ -59,7 +79,7 @@ function isTrueSetback(facts: Facts, who: string, cause: string): boolean {
   const causes: Rule[] = [
     [/no renewal was answered before its own deadline|its own deadline had passed/, () => truth.wasLate.has(who)],
     [/its lease had expired/, () => truth.hasExpired(who)],
-    [/its fencing token was refused/, () => truth.refusal?.who === who],
+    [/its fencing token was refused/, () => truth.refusal?.who === who && truth.isOfAttempt(who, truth.refusal.at)],
     [/its key was no longer its own|its last request failed/, () => !truth.wasLate.has(who)],
     [/its request to (n\d) failed with “[^”]+”/, (_, id) => truth.askedBeforeGivingUp.get(who) === id],
     [/(n\d) did not answer its request/, (_, id) => truth.askedBeforeGivingUp.get(who) === id],
@@ -109,9 +129,12 @@ export const CLUSTER_RULES: readonly Rule[] = [
   ],
   [
     /(n\d) is elected for term (\d+)/,
-    ({ truth: { leader } }, id, term) => leader?.id === id && leader.term === Number(term),
+    ({ truth }, id, term) => truth.leader?.id === id && truth.leader.term === Number(term) && isJustElected({ truth }),
   ],
-  [/The new leader has every committed key(?:, and restarts the leases’ timers)?/, isNewLeader],
+  [
+    /The new leader has every committed key(?:, and restarts the leases’ timers)?/,
+    (facts) => isNewLeader(facts) && isJustElected(facts),
+  ],
   [
     /The majority, (n\d(?:(?:,|,? and) n\d)+), carries on/,
     ({ truth }, ids) =>
@@ -119,21 +142,15 @@ export const CLUSTER_RULES: readonly Rule[] = [
       listed(ids).length < truth.members.length + [...truth.crashed].filter((id) => /^n\d$/.test(id)).length &&
       listed(ids).every((id) => truth.member(id)?.isPaused === false && reachesLeader(truth, id)),
   ],
-  [/The leader brings (n\d) up to date/, ({ truth }, id) => truth.wasBehind.has(id)],
-  [/(n\d)’s log had fallen behind/, ({ truth }, id) => truth.wasBehind.has(id)],
+  [/The leader brings (n\d) up to date/, wasJustBehind],
+  [/(n\d)’s log had fallen behind/, wasJustBehind],
   [
     /Only (n\d) has this write, so nobody is told OK/,
     ({ truth }, id) =>
-      truth.members.every((one) => one.id === id || one.log.length < (truth.lastAppended.get(id)?.index ?? 0)),
+      truth.members.every((one) => one.id === id || one.log.length < (truth.logs.get(id)?.at(-1)?.index ?? 0)),
   ],
   [/The answer waits until a majority has a copy/, isLeaderless],
-  [
-    /(n\d)’s last write is lost, but nobody was told OK, so no client relies on it/,
-    ({ truth }, id) => {
-      const { index, term } = truth.lastAppended.get(id) ?? {};
-      return truth.leader?.log.every((entry) => entry.index !== index || entry.term !== term) === true;
-    },
-  ],
+  [/(n\d)’s last write is lost, but nobody was told OK, so no client relies on it/, isJustLost],
   [/Writes wait for a slow disk/, ({ truth }) => truth.slowDisks.size > 0],
   [/(n\d) waits for a slow disk/, ({ truth }, id) => truth.slowDisks.has(id)],
   [

@@ -1,6 +1,7 @@
 /** The sentences about a lock and its clients. */
+import { SECOND } from "../../../engine/index.ts";
 import { type Facts, isSameSet, listed, type Rule } from "./rule.ts";
-import { keysAfter, type Truth } from "./truth.ts";
+import { isAsking, keysAfter } from "./truth.ts";
 
 const NAMES = "([A-Z](?:(?:,| and) [A-Z])*)";
 
@@ -9,15 +10,28 @@ const believes = ({ truth }: Facts, who: string): boolean => truth.believers.has
 const isQueued = ({ queue }: Facts, who: string): boolean => queue.slice(1).some(({ owner }) => owner === who);
 const isWrong = (facts: Facts): boolean => [...facts.truth.believers].some((who) => !holds(facts, who));
 
-function wantsLock({ states, crashed }: Truth, who: string): boolean {
-  return ["acquiring", "waiting"].includes(states.get(who) ?? "") && !crashed.has(who);
+/** A failure of the lock stays in the headline for this long. */
+const DAMAGE_SHOWN = 6 * SECOND;
+
+/** Whether the client still waits, although the queue has lost its key or znode. Only such a name has a slash. */
+export function hasLapsed({ truth, queue }: Pick<Facts, "truth" | "queue">, who: string): boolean {
+  const identity = truth.identities.get(who);
+  return (
+    truth.states.get(who) === "waiting" &&
+    !!identity?.includes("/") &&
+    truth.hasHad(identity) &&
+    queue.every(({ key }) => key !== identity)
+  );
 }
+
+const wantsLock = (facts: Facts, who: string): boolean =>
+  isAsking(facts.truth.states.get(who)) && !hasLapsed(facts, who);
 
 /** A holder that has yet to hear of its turn no longer waits, unless the first key is one that it has left behind. */
 function waitersOf(facts: Facts): string[] {
   const { truth } = facts;
   return [...truth.states.keys()].filter(
-    (who) => wantsLock(truth, who) && (!holds(facts, who) || isOrphanFirst(facts)),
+    (who) => wantsLock(facts, who) && (!holds(facts, who) || isOrphanFirst(facts)),
   );
 }
 
@@ -48,9 +62,14 @@ function hasRunOut({ truth }: Facts, who: string): boolean {
   return keys.some(({ lease }) => truth.leaseOwners.get(lease) === who && (expiries?.get(lease) ?? 0) <= truth.at);
 }
 
-function overwrote({ truth: { writes } }: Facts, who: string, other: string): boolean {
+function overwrote({ truth }: Facts, who: string, other: string): boolean {
+  const { writes } = truth;
   return writes.some(
-    (write, i) => write.who === who && writes[i - 1]?.who === other && write.value <= (writes[i - 1]?.value ?? 0),
+    (write, i) =>
+      truth.isRecent(write.at, DAMAGE_SHOWN) &&
+      write.who === who &&
+      writes[i - 1]?.who === other &&
+      write.value <= (writes[i - 1]?.value ?? 0),
   );
 }
 
@@ -98,16 +117,18 @@ export const LOCK_RULES: readonly Rule[] = [
   [/All clients have exited/, (facts) => facts.queue.length === 0 && waitersOf(facts).length === 0],
   [/No client waits for it/, (facts) => waitersOf(facts).length === 0],
   [new RegExp(`${NAMES} (?:is|are) queued`), (facts, all) => listed(all).every((who) => isQueued(facts, who))],
-  [new RegExp(`${NAMES} (?:is|are) waiting`), (facts, all) => listed(all).every((who) => wantsLock(facts.truth, who))],
+  [new RegExp(`${NAMES} (?:is|are) waiting`), (facts, all) => listed(all).every((who) => wantsLock(facts, who))],
   [/(\d+) clients are (?:waiting|queued)/, (facts, count) => waitersOf(facts).length === Number(count)],
-  [
-    /(\w) must wait for Raft/,
-    (facts, who) => wantsLock(facts.truth, who) && hasRunOut(facts, facts.queue[0]?.owner ?? ""),
-  ],
+  [/(\w) must wait for Raft/, (facts, who) => wantsLock(facts, who) && hasRunOut(facts, facts.queue[0]?.owner ?? "")],
   [/(\w)’s lease has expired/, hasRunOut],
   [
     /(\w)’s lease has expired, so it is no longer queued/,
-    ({ queue, truth }, who) => queue.every(({ key }) => key !== truth.identities.get(who)) && truth.hasExpired(who),
+    (facts, who) => hasLapsed(facts, who) && facts.truth.hasExpired(who),
+  ],
+  [/(\w)’s (?:lease|session) has ended, so it is no longer queued/, hasLapsed],
+  [
+    /(\w)’s (?:key|znode) was deleted, so it is no longer queued/,
+    (facts, who) => hasLapsed(facts, who) && !facts.truth.hasExpired(who),
   ],
   [
     /The leader looks for expired leases every 0\.5 s, and then revokes them through the log/,
@@ -152,7 +173,14 @@ export const LOCK_RULES: readonly Rule[] = [
   [/One of the clients was not in the queue at all/, isWrong],
   [
     /(Two|\d+) clients claimed the lock at once/,
-    ({ truth }, count) => truth.crowds.has(count === "Two" ? 2 : Number(count)),
+    ({ truth }, words) => {
+      const count = words === "Two" ? 2 : Number(words);
+      // Those that stop believing one by one stay in the count until the last two have.
+      return (
+        (truth.believers.size === count || truth.crowds.has(count)) &&
+        (truth.believers.size > 1 || truth.isRecent(truth.crowds.get(2), DAMAGE_SHOWN))
+      );
+    },
   ],
   [/(\w) overwrote (\w)’s update/, overwrote],
   [
@@ -163,7 +191,10 @@ export const LOCK_RULES: readonly Rule[] = [
       facts.truth.writes.some((one) => one.who === who && one.value === Number(wrote)) &&
       facts.truth.writes.some((one) => one.who === other && one.value === Number(over)),
   ],
-  [/Fencing refused (\w)’s write/, ({ truth }, who) => truth.refusal?.who === who],
+  [
+    /Fencing refused (\w)’s write/,
+    ({ truth }, who) => truth.refusal?.who === who && truth.isRecent(truth.refusal.at, DAMAGE_SHOWN),
+  ],
   [
     /Its token, (\d+), is older than (\d+), which has already been seen/,
     ({ truth: { refusal } }, token, greatest) => refusal?.token === token && refusal.greatest === greatest,

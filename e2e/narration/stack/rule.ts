@@ -4,6 +4,7 @@ import type { Truth } from "./truth.ts";
 export interface Queued {
   readonly key: string;
   readonly owner: string | undefined;
+  readonly createRevision?: number;
   /** The identity of its holder, if no lease of etcd tells it. */
   readonly holderIdentity?: string;
 }
@@ -40,3 +41,5 @@ export function letterOf(name: string): string {
 }
 
 export const idOf = (name: string): string => `c${letterOf(name).charCodeAt(0) - "A".charCodeAt(0) + 1}`;
+
+export const sentencesIn = (line: string): string[] => line.split(/\.(?: |$)/).filter(Boolean);

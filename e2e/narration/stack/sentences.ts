@@ -1,11 +1,11 @@
 /** Reads the whole stack's English as a user would, and decides whether it is true. Unknown words count as false. */
 import { CLUSTER_RULES } from "./cluster-rules.ts";
 import { LOCK_RULES } from "./lock-rules.ts";
-import { type Facts, isTrue, type Rule } from "./rule.ts";
+import type { Rule } from "./rule.ts";
 import { STORE_RULES } from "./store-rules.ts";
 
 /** These say how etcd works, and nothing about the run. */
-const EXPLANATIONS: ReadonlySet<string> = new Set([
+const EXPLANATIONS: readonly string[] = [
   "A write takes effect once a majority has it in the log",
   "A read is not in the log",
   "The leader first checks that it still leads",
@@ -13,12 +13,11 @@ const EXPLANATIONS: ReadonlySet<string> = new Set([
   "Every change to the keys creates a new revision",
   "No lock: a write succeeds if its version is current",
   "No lock: these clients register, publish and watch",
-]);
+];
 
 export const RULES: readonly Rule[] = [...CLUSTER_RULES, ...LOCK_RULES, ...STORE_RULES];
 
-export const sentencesIn = (line: string): string[] => line.split(/\.(?: |$)/).filter(Boolean);
-
-export function isTrueSentence(text: string, facts: Facts): boolean {
-  return EXPLANATIONS.has(text) || isTrue(text, facts, RULES);
-}
+export const ETCD_SENTENCES: readonly Rule[] = [
+  ...EXPLANATIONS.map((text): Rule => [new RegExp(text), () => true]),
+  ...RULES,
+];

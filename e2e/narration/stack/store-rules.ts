@@ -10,8 +10,9 @@ const rule = (source: string, test: Rule[1]): Rule => [new RegExp(source), test]
 export const quotes = (what: string, { label }: Pick<TrueCall, "label">): boolean =>
   what.endsWith("…") ? label.startsWith(what.slice(0, -1)) : label === what;
 
+/** Only the latest request with these words counts. */
 function callsOf({ truth }: Facts, who: string, what: string): TrueCall[] {
-  return [...truth.calls.values()].filter((call) => call.who === letterOf(who) && quotes(what, call));
+  return [...truth.calls.values()].filter((call) => call.who === letterOf(who) && quotes(what, call)).slice(-1);
 }
 
 function hadNoEffect({ applied }: Truth, { key }: TrueCall): boolean {
@@ -19,12 +20,29 @@ function hadNoEffect({ applied }: Truth, { key }: TrueCall): boolean {
   return changes.length === 0 && granted === null && ended === null;
 }
 
+/** The entries from the one that made the latest revision on. Anything before that is no longer news. */
+function latestApplied({ applied }: Truth): Applied[] {
+  const all = [...applied.values()];
+  return all.slice(
+    Math.max(
+      0,
+      all.findLastIndex(({ changes }) => changes.length > 0),
+    ),
+  );
+}
+
 function appliedBy({ truth }: Facts, who: string): Applied[] {
-  return [...truth.applied.values()].filter(({ key }) => truth.askerOf(key) === letterOf(who));
+  return latestApplied(truth).filter(({ key }) => truth.askerOf(key) === letterOf(who));
 }
 
 function endedLeases({ truth }: Facts, who: string): Applied[] {
-  return [...truth.applied.values()].filter(({ ended }) => truth.leaseOwners.get(ended ?? "") === letterOf(who));
+  return latestApplied(truth).filter(({ ended }) => truth.leaseOwners.get(ended ?? "") === letterOf(who));
+}
+
+/** Whether the revision before the latest was made by the expiry of this client's lease. */
+function followsExpiry({ truth }: Facts, who: string): boolean {
+  const { ended = null } = [...truth.applied.values()].filter(({ changes }) => changes.length > 0).at(-2) ?? {};
+  return truth.expired.has(ended ?? "") && truth.leaseOwners.get(ended ?? "") === letterOf(who);
 }
 
 /** The time that each lease of this client has left on the leader. It is negative once the lease has run out. */
@@ -72,11 +90,11 @@ export const STORE_RULES: readonly Rule[] = [
   [
     /It is in the log, but made no revision/,
     ({ truth }) =>
-      [...truth.applied.values()].some(
+      latestApplied(truth).some(
         ({ changes, key }) => changes.length === 0 && truth.askerOf(key) && !truth.applied.get(key)?.granted,
       ),
   ],
-  [/etcdserver: .+/, ({ truth, line }) => [...truth.calls.values()].some(({ error }) => error === line)],
+  [/etcdserver: .+/, ({ truth, line }) => [...truth.calls.values()].findLast(({ error }) => error)?.error === line],
   [/etcdctl is waiting/, ({ truth }) => truth.called.size > 0 && !truth.isHealthy],
   rule(`${WHO} puts (\\S+) = “(.*)”(?: and changes (\\d+) more keys?)?`, (facts, who, key, value, more) =>
     appliedBy(facts, who).some(
@@ -96,8 +114,8 @@ export const STORE_RULES: readonly Rule[] = [
   rule(`${WHO} wrote (\\S+)`, (facts, who, key) =>
     appliedBy(facts, who).some(({ changes }) => changes.some(({ kv }) => kv.key === key)),
   ),
-  rule(`It was the first write after ${WHO}’s lease expired`, ({ truth }, who) => truth.hasExpired(letterOf(who))),
-  [/That is revision (\d+)/, ({ truth }, revision) => truth.history.some(({ main }) => main === Number(revision))],
+  rule(`It was the first write after ${WHO}’s lease expired`, followsExpiry),
+  [/That is revision (\d+)/, ({ truth }, revision) => truth.history.at(-1)?.main === Number(revision)],
   [/The store is at revision (\d+)/, ({ truth }, revision) => (truth.history.at(-1)?.main ?? 1) === Number(revision)],
   [
     /Watch events went to (.+)/,
@@ -110,10 +128,7 @@ export const STORE_RULES: readonly Rule[] = [
   rule(`${WHO}’s lease (expired|was revoked)`, (facts, who, how) =>
     endedLeases(facts, who).some(({ key }) => (facts.truth.askerOf(key) === undefined) === (how === "expired")),
   ),
-  [
-    /It had no keys/,
-    ({ truth }) => [...truth.applied.values()].some(({ ended, changes }) => ended && changes.length === 0),
-  ],
+  [/It had no keys/, ({ truth }) => latestApplied(truth).some(({ ended, changes }) => ended && changes.length === 0)],
   [
     /etcd deleted (.+) in revision (\d+)/,
     ({ truth }, keys, revision) =>
@@ -138,12 +153,15 @@ export const STORE_RULES: readonly Rule[] = [
   [
     /(n\d) answers: FAILURE/,
     ({ truth }, id) =>
-      [...truth.calls.values()].some((call) => call.member === id && call.label.startsWith("txn") && call.isAnswered),
+      [...truth.calls.values()]
+        .filter(({ label }) => label.startsWith("txn"))
+        .slice(-1)
+        .some((call) => call.member === id && call.isAnswered),
   ],
   [
     /value\("(\S+)"\) = "(\w*)" was false: (?:the key does not exist|the key’s value was "(\w*)")/,
     ({ truth }, key, wanted, actual) =>
-      [...truth.applied.values()].some(({ revision, changes }) => {
+      latestApplied(truth).some(({ revision, changes }) => {
         const before = keysAfter(truth.history.filter(({ main }) => main <= revision - Math.sign(changes.length)));
         const value = before.find((kv) => kv.key === key)?.value ?? "";
         return (

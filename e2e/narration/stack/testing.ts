@@ -1,60 +1,53 @@
-/** A run whose picture is checked against the members at every change. */
-import { languageOf } from "../../../app/i18n/language.ts";
+/** The one loop of all the pictures' contracts: a run whose picture is checked against the servers at every change. */
 import { specOf } from "../../../app/playback/live/open-url.ts";
-import { slowDiskCommand } from "../../../app/playback/store/slowing.ts";
-import { laneIds } from "../../../app/shared/view/facts.ts";
-import { applyDelta, EMPTY_MIRROR } from "../../../app/shared/view/mirror.ts";
-import { linksOf } from "../../../app/views/stage/faults.ts";
-import { hasLock } from "../../../app/views/stage/lock/card-model.ts";
-import { keyCardsOn } from "../../../app/views/stage/stack/etcd/keys.ts";
-import { storeOn } from "../../../app/views/stage/stack/etcd/member-store.ts";
-import { etcdStack } from "../../../app/views/stage/stack/etcd/stack.ts";
-import { cardContents } from "../../../app/views/stage/stack/picture/card-content.ts";
+import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../app/shared/view/mirror.ts";
 import type { Rng } from "../../../engine/base/rng.ts";
-import {
-  clientName,
-  type Command,
-  isBlockingCall,
-  isDown,
-  MS,
-  type ProcessId,
-  type RunSpec,
-  SECOND,
-} from "../../../engine/index.ts";
+import { type Command, MS, type RunSpec, SECOND } from "../../../engine/index.ts";
 import { Run } from "../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { caseNamed } from "../../../engine/story/cases.ts";
 import { tablesOf } from "../../../engine/systems/all/views.ts";
-import { claimsOf } from "./agreement.ts";
-import { namesKey } from "./cells.ts";
-import { type Shown, shownIn } from "./shown.ts";
-import { keysAfter, Truth } from "./truth.ts";
+import { type Claim, wellFormed } from "./agreement.ts";
+import type { Contract, Told } from "./contract.ts";
+import { pick, repairsOf } from "./faults.ts";
+import type { Shown } from "./shown.ts";
+import type { Truth } from "./truth.ts";
 
 export const QUEUE = caseNamed("lock-queue").spec;
 /** The etcd sandbox without its services. */
 export const TERMINALS = specOf({ sandbox: "etcd", services: false }, 7);
 
-export const pick = <Item>(rng: Rng, items: readonly Item[]) => items[rng.between(0, items.length - 1)]!;
+/** @param ofLongTier how many seeds the long tier takes. The others take one. */
+export function seedsOf(ofLongTier: number) {
+  const length = Number(process.env["STACK_SEEDS"] ?? (process.env["NARRATION"] === "all" ? ofLongTier : 1));
+  return Array.from({ length }, (_, i) => i + 1);
+}
 
-export class Watched {
+export class Watched<Known extends Truth = Truth, Picture extends Told = Shown> {
+  readonly contract;
   readonly run;
-  readonly truth: Truth;
+  readonly truth;
   view;
   /** A test may plant a mistake in what is shown. */
-  distort = (shown: Shown) => shown;
+  distort = (shown: Picture) => shown;
   readonly said = new Set<string>();
-  readonly names = new Map<string, string>();
-  readonly stalledSince = new Map<ProcessId, { what: string; at: number }>();
-  readonly lies = new Map<string, number>();
+  /** Each false claim, with the moment at which it was first made. */
+  readonly lies = new Map<string, string>();
+  /** The views at which `pass` has stopped. */
+  readonly played: Mirror[] = [];
+  readonly #memory = { names: new Map(), news: new Map(), stalledSince: new Map() };
 
-  constructor(spec: RunSpec, Known = Truth) {
+  constructor(contract: Contract<Known, Picture>, spec: RunSpec) {
+    this.contract = contract;
     this.run = new Run(spec, [], undefined, ALL_SYSTEMS);
-    this.truth = new Known(this.run);
+    this.truth = new contract.Truth(this.run);
     this.view = applyDelta(EMPTY_MIRROR, this.run.keyframe());
   }
 
   async skip(span: number) {
-    await this.run.advance(this.run.position.at + span);
+    const until = this.run.position.at + span;
+    do await this.run.advance(until);
+    while (this.run.position.at < until);
     this.view = applyDelta(this.view, this.run.delta());
   }
 
@@ -71,152 +64,58 @@ export class Watched {
     }
   }
 
-  async check() {
-    const { truth, queue, names } = this;
+  async moment() {
+    const { contract, truth } = this;
     await truth.read();
-    const shown = this.distort(shownIn(this.view));
-    for (const [text, isTrue] of claimsOf({ shown, truth, queue, names })) this.claim(text, isTrue);
-    this.checkReasons();
-    this.checkKeys();
+    const shown = this.distort(contract.shownIn(this.view));
+    return { shown, truth, queue: contract.queueOf(truth, shown), ...this.#memory };
+  }
+
+  async check() {
+    const { steps, checks } = this.contract;
+    const moment = await this.moment();
+    const { shown, truth } = moment;
+    // An incident's rows take the place of the steps, and belong to no chain.
+    const ofSteps = shown.chain === null ? [] : steps(shown, truth);
+    for (const claim of [...wellFormed(shown), ...ofSteps, ...checks.flatMap((check) => check(moment))])
+      this.#note(claim, shown);
+  }
+
+  #note([text, isTrue]: Claim, { title, steps }: Told) {
+    this.said.add(text);
+    if (isTrue || this.lies.has(text)) return;
+    this.lies.set(
+      text,
+      `at ${this.view.at / SECOND} s: ${title} ${steps.map((step) => `${step.state}: ${step.text}`).join(", ")}`,
+    );
+  }
+
+  command(...commands: readonly Command[]) {
+    for (const command of commands) this.run.command(command);
   }
 
   /** It goes to a terminal that is free. */
   type(text: string) {
-    this.run.command({ type: "console", client: this.view.etcd!.console!.id, input: { do: "submit", text } });
-  }
-
-  claim(text: string, isTrue: boolean) {
-    this.said.add(text);
-    if (!isTrue && !this.lies.has(text)) this.lies.set(text, this.view.at);
-  }
-
-  /** The lock's keys in the newest store. */
-  get queue() {
-    const { truth, view } = this;
-    if (view.lab === null || !hasLock(view.lab)) return [];
-    return keysAfter(truth.history).flatMap(({ key, lease, value, createRevision }) => {
-      if (!this.isLocks(key)) return [];
-      // A program that ignores a failed grant puts its key without a lease.
-      if (view.lab?.lab !== "kube-lease")
-        return { key, createRevision, owner: truth.leaseOwners.get(lease) ?? clientName(value) };
-      const { holderIdentity } = JSON.parse(value).spec;
-      return holderIdentity
-        ? { key, createRevision, holderIdentity, owner: truth.leaseOwners.get(holderIdentity) }
-        : [];
-    });
-  }
-
-  isLocks(key: string) {
-    const lock = this.view.lab?.lock ?? "";
-    return key.startsWith(`${lock}/`) || key.endsWith(lock);
-  }
-
-  /** A client that has given up, or has waited in vain for a few seconds, has a reason on its card. */
-  checkReasons() {
-    const { view, truth } = this;
-    const { lab, etcd, at } = view;
-    if (lab === null) return;
-    const faces = cardContents(view, lab, etcdStack(view, languageOf("en")), "en", true);
-    for (const { id, liveness, believes, state } of lab.clients) {
-      const who = clientName(id);
-      const { stamp, fault } = faces.find((face) => face.id === id)!;
-      const request = [...etcd!.requests.values()].findLast(({ client }) => client === id);
-      const watch = [...etcd!.watches.values()].findLast((one) => one.client === id && one.state !== "cancelled");
-      const { leader } = truth;
-      const isUnanswered = request?.outcome === "pending" && !request.isCancelled && !isBlockingCall(request);
-      const isDeaf =
-        state === "waiting" && watch !== undefined && leader !== undefined && !truth.isLinked(watch.member, leader.id);
-      const isWaitingInVain = liveness === "running" && (isUnanswered || isDeaf);
-      const since = this.stalledSince.get(id);
-      const what = isUnanswered ? request.id : `${watch?.id} ${leader?.id}`;
-      if (!isWaitingInVain) this.stalledSince.delete(id);
-      else if (since?.what !== what) this.stalledSince.set(id, { what, at });
-      const isStalled = isWaitingInVain && since?.what === what && at - since.at > 3 * SECOND;
-      const hasGivenUp =
-        !isDown(liveness) &&
-        !believes &&
-        state !== "not-started" &&
-        at - (truth.gaveUpAt.get(who) ?? -Infinity) < 400 * MS;
-      if (isStalled) this.claim(`${who} has a reason for its wait`, (stamp ?? fault) !== null);
-      if (hasGivenUp) this.claim(`${who} has a reason for giving up`, stamp !== null);
-    }
-  }
-
-  checkKeys() {
-    const { view, truth } = this;
-    if (view.lab === null) return;
-    for (const member of truth.members) {
-      const cards = keyCardsOn(view, storeOn(view, view.etcd!, member.id).etcd, "en");
-      const expected = member.keys.filter(({ key }) => !hasLock(view.lab!) || this.isLocks(key));
-      this.claim(
-        `${member.id} has ${cards.length} keys`,
-        cards.map(({ id }) => id).join() === expected.map(({ key }) => key).join(),
-      );
-      for (const [i, { id, name, value, order: revision, entry, holds, lease }] of cards.entries()) {
-        const kv = expected[i];
-        const made = [...truth.applied.values()].find(({ changes }) => changes[0]?.main === revision);
-        const written = made?.changes.find((change) => change.kv.key === id)?.kv;
-        const isItsValue = value === null || (value === kv?.value && revision === kv.modRevision);
-        this.claim(`card ${name}`, namesKey(name, id, truth, view.lab.lock));
-        this.claim(
-          `${name} ${value} revision ${revision} from entry ${entry}`,
-          written !== undefined && made?.index === entry && isItsValue,
-        );
-        if (holds) this.claim(`${name} holds`, this.queue[0]?.createRevision === kv?.createRevision);
-        if (member === truth.leader && lease?.id)
-          this.claim(
-            `${name} is ${lease.status}`,
-            lease.countdown !== null || (member.expiries.get(kv?.lease ?? "") ?? 0) <= truth.at,
-          );
-        if (lease?.id && lease.countdown)
-          this.claim(
-            `${name} expires at ${lease.countdown.expiresAt}, ${member.id} says ${member.expiries.get(kv?.lease ?? "")}`,
-            lease.countdown.expiresAt === member.expiries.get(kv?.lease ?? ""),
-          );
-      }
-    }
+    this.command({ type: "console", client: this.view.etcd!.console!.id, input: { do: "submit", text } });
   }
 
   injectFault(rng: Rng) {
-    const { status, lab } = this.view;
-    const memberIds = laneIds(this.view);
-    const clients = lab?.clients.map(({ id }) => id) ?? [];
-    const member = pick(rng, [...memberIds, status.leader ?? memberIds[0]!]);
-    const anyone = pick(rng, [member, member, ...clients]);
-    const side = [member, ...clients.filter(() => rng.between(0, 2) === 0)];
-    const rest = [...memberIds, ...pick(rng, [clients, []])].filter((id) => !side.includes(id));
-    this.run.command(
-      pick<Command>(rng, [
-        { type: "crash", process: anyone },
-        { type: "pause", process: anyone },
-        { type: "partition", groups: [side, rest] },
-        {
-          type: "cut",
-          links: linksOf(member, [
-            pick(
-              rng,
-              (memberIds.length > 1 ? memberIds : clients).filter((id) => id !== member),
-            ),
-          ]),
-        },
-        slowDiskCommand(3 * SECOND, member, this.run.spec.config.disk),
-      ]),
-    );
+    this.command(...this.contract.faultFor(rng, this.view, this.run.spec.config));
   }
 
   heal() {
-    const { members, lab, slow } = this.view;
-    this.run.command({ type: "heal" });
-    for (const { id } of slow.disks) this.run.command(slowDiskCommand(null, id, this.run.spec.config.disk));
-    for (const { id, liveness } of [
-      ...members.values(),
-      ...(tablesOf(this.view)?.monitors?.values() ?? []),
-      ...(lab?.clients ?? []),
-    ])
-      if (liveness !== "running") this.run.command({ type: isDown(liveness) ? "restart" : "resume", process: id });
+    this.command(...repairsOf(this.view, this.run.spec.config));
   }
 
-  async suffer(rng: Rng, pass: (span: number) => Promise<void>) {
+  /** Watches, and keeps the view for `afterSeeking`. */
+  async pass(span: number) {
+    await this.watch(span);
+    this.played.push(this.view);
+    await this.skip(MS);
+  }
+
+  /** The faults come in pairs, and each pair is repaired. */
+  async suffer(rng: Rng, pass = (span: number) => this.pass(span)) {
     for (let round = 0; round < 8; round++) {
       if (round % 3 === 2) this.heal();
       else this.injectFault(rng);
@@ -224,4 +123,49 @@ export class Watched {
     }
     this.heal();
   }
+
+  /** The false claims, and the commands that led to them. A contract that has read next to nothing has proved nothing. */
+  failures(leastSaid = 8) {
+    const lies = Array.from(this.lies, ([text, when]) => `${text} (${when})`);
+    if (lies.length === 0) return this.said.size > leastSaid ? "" : `Only ${this.said.size} claims were checked`;
+    const commands = this.run.commands.map(
+      ({ at, command }) => `${at / SECOND} ${JSON.stringify(command).replace(/"\w+":|"/g, "")}`,
+    );
+    return [...lies, `after ${commands.join(" ")}`].join("\n");
+  }
+
+  /** Each view that `pass` has kept, with the picture's tables as a seek to that moment rebuilds them. */
+  afterSeeking() {
+    return this.played.toReversed().map((view) => {
+      this.run.seek(view.at);
+      return { played: tablesOf(view), rebuilt: tablesOf(applyDelta(EMPTY_MIRROR, this.run.keyframe())) };
+    });
+  }
+}
+
+const NEXT_NAMES: Record<string, string> = { A: "B", B: "C", C: "A", n1: "n2", n2: "n3", n3: "n1" };
+
+/** Plants wrong names in the steps, and returns the false steps that the contract has let pass, and their number. */
+export async function missedWrongNames<Known extends Truth, Picture extends Told>(
+  watched: Watched<Known, Picture>,
+  play: () => Promise<void>,
+) {
+  const planted = new Set<string>();
+  const missed = new Set<string>();
+  watched.distort = (shown) => {
+    if (shown.chain === null) return shown;
+    const steps = shown.steps.map((step) => ({
+      ...step,
+      text: step.text.replace(/\b(?:[ABC]|n[123])\b/, (name) => NEXT_NAMES[name]!),
+    }));
+    const verdicts = watched.contract.steps({ ...shown, steps }, watched.truth);
+    for (const [i, [text, isTrue]] of verdicts.entries()) {
+      if (steps[i]!.text === shown.steps[i]!.text) continue;
+      planted.add(text);
+      if (isTrue) missed.add(text);
+    }
+    return { ...shown, steps };
+  };
+  await play();
+  return { missed: [...missed], planted: planted.size };
 }

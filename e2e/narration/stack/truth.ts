@@ -3,6 +3,7 @@ import { memoized } from "../../../app/shared/memoized.ts";
 import { clientName, type ProcessId } from "../../../engine/index.ts";
 import type { ConfState } from "../../../engine/raft/types.ts";
 import { envelopeOf, requestKey } from "../../../engine/replica/envelope.ts";
+import type { EntryShown } from "../../../engine/replica/events.ts";
 import type { Run } from "../../../engine/scenario/run.ts";
 import type { TraceEvent } from "../../../engine/sim/events.ts";
 import type { InternalRaftRequest, TxnRequest } from "../../../engine/systems/etcd/core/api/messages.ts";
@@ -10,6 +11,7 @@ import type { ClientFrame } from "../../../engine/systems/etcd/core/api/methods.
 import { callId } from "../../../engine/systems/etcd/core/member/core.ts";
 import { callLabel, readRequest } from "../../../engine/systems/etcd/core/member/requests.ts";
 import type { MvccChange } from "../../../engine/systems/etcd/core/mvcc/history.ts";
+import { RaftRecord } from "./raft-record.ts";
 
 export type LogEntry = Parameters<typeof envelopeOf>[0];
 
@@ -61,6 +63,8 @@ export interface TrueCall {
   readonly label: string;
   key?: string;
   isAnswered?: boolean;
+  answeredAt?: number;
+  isConfirmed?: boolean;
   error?: string | undefined;
 }
 
@@ -78,9 +82,11 @@ export function keysAfter(history: readonly MvccChange[]): Key[] {
 
 const requestIn = memoized(({ command }: ReturnType<typeof envelopeOf>) => readRequest(command.bytes));
 
+export const isAsking = (state: string | undefined): boolean => state === "acquiring" || state === "waiting";
+
 const itemsOf = <Item>({ appendOnly, length }: SharedList<Item>): Item[] => appendOnly.slice(0, length);
 
-export class Truth {
+export class Truth extends RaftRecord {
   at = 0;
   /** A crashed member has no memory, and is left out. */
   members: readonly TrueMember[] = [];
@@ -96,30 +102,35 @@ export class Truth {
   command: { readonly who: string; readonly text: string; code: number | null } | null = null;
   /** The revisions that each client's watches were sent. */
   readonly told = new Map<string, Set<number>>();
-  /** The clients that think they hold the lock, and each number of them that there has been. */
+  /** The clients that think they hold the lock, and when each number of them last ended. */
   readonly believers = new Set<string>();
-  readonly crowds = new Set<number>();
-  /** The members that have been without an entry that was committed. */
-  readonly wasBehind = new Set<string>();
-  /** Each member's last entry, which outlasts its memory. */
-  readonly lastAppended = new Map<string, { readonly index: number; readonly term: number } | undefined>();
+  readonly crowds = new Map<number, number>();
+  /** When each member was last without an entry that was committed. */
+  readonly behindAt = new Map<string, number>();
+  /** When each client last began to ask for the lock, and when any client last began to believe that it has it. */
+  readonly askedAt = new Map<string, number>();
+  readonly believedAt = new Map<string, number>();
+  /** When each member last crashed. */
+  readonly crashedAt = new Map<string, number>();
   readonly crashed = new Set<string>();
   readonly paused = new Set<string>();
   /** The key that each client calls its own, and the one that it waits for. */
   readonly identities = new Map<string, string | null>();
   readonly watched = new Map<string, string | null>();
   /** The counter's accepted writes. */
-  readonly writes: { readonly who: string; readonly value: number }[] = [];
+  readonly writes: { readonly who: string; readonly value: number; readonly at: number }[] = [];
   /** The leases that a leader has found to be expired. */
   readonly expired = new Set<string>();
-  /** When each client last gave up, whom it had asked last, and whether its own deadline had passed. */
+  /** When each client gave up its present attempt, whom it had asked last, and whether its own deadline had passed. */
   readonly gaveUpAt = new Map<string, number>();
   readonly askedBeforeGivingUp = new Map<string, string | undefined>();
   readonly wasLate = new Set<string>();
   /** The last write that fencing refused. */
-  refusal: { readonly who: string; readonly token: string; readonly greatest: string } | undefined;
+  refusal: { readonly who: string; readonly token: string; readonly greatest: string; readonly at: number } | undefined;
   /** The state that each program last reported. */
   readonly states = new Map<string, string>();
+  /** When each entry was first applied, by its request. */
+  readonly appliedAt = new Map<string, number>();
   readonly #deadlines = new Map<string, number>();
   readonly #watchers = new Map<string, string>();
   readonly #askers = new Map<string, string | undefined>();
@@ -128,21 +139,55 @@ export class Truth {
   #commit = 0;
 
   constructor(run: Run) {
+    super();
     this.run = run;
     run.listener = (traced) => this.add(traced);
   }
 
+  /** Whether a lease that the client got in its present attempt has expired. */
   hasExpired(who: string): boolean {
-    return [...this.expired].some((lease) => this.leaseOwners.get(lease) === who);
+    return [...this.applied.values()].some(
+      ({ key, granted }) =>
+        this.expired.has(granted?.lease ?? "") &&
+        this.askerOf(key) === who &&
+        this.isOfAttempt(who, this.appliedAt.get(key)),
+    );
   }
 
-  protected add(traced: TraceEvent): void {
+  /** Whether the store has ever had this key. */
+  hasHad(key: string): boolean {
+    return this.history.some(({ kv }) => kv.key === key);
+  }
+
+  /** Whether something happened during the client's present attempt. */
+  isOfAttempt(who: string, at: number | undefined): boolean {
+    return at !== undefined && at >= (this.askedAt.get(who) ?? 0);
+  }
+
+  isRecent(at: number | undefined, span: number): boolean {
+    return at !== undefined && this.at - at <= span;
+  }
+
+  /** The client whose request an entry has, if that is known. */
+  clientOf(entry: EntryShown): string | undefined {
+    return this.askerOf(entry.request ?? "");
+  }
+
+  /** Forgets all that belongs to the client's last attempt. */
+  protected onAttempt(who: string): void {
+    this.#deadlines.delete(who);
+    this.gaveUpAt.delete(who);
+    this.wasLate.delete(who);
+  }
+
+  protected override add(traced: TraceEvent): void {
+    super.add(traced);
     this.#addFault(traced);
     this.#addProgram(traced);
     this.#addRequest(traced);
   }
 
-  #addFault({ event, process }: TraceEvent): void {
+  #addFault({ event, process, at }: TraceEvent): void {
     const who = /^c\d/.test(String(process)) ? clientName(String(process)) : String(process);
     if (event.type === "cut") for (const { from, to } of event.links) this.#cuts.add(`${from} ${to}`);
     if (event.type === "mended") for (const { from, to } of event.links) this.#cuts.delete(`${from} ${to}`);
@@ -150,21 +195,23 @@ export class Truth {
     if (event.type === "paused") this.paused.add(who);
     if (event.type === "resumed" || event.type === "crashed") this.paused.delete(who);
     if (event.type === "entries-shown" && event.entries.some(({ index }) => index <= this.#commit))
-      this.wasBehind.add(String(process));
-    if (event.type === "entries-shown") this.lastAppended.set(String(process), event.entries.at(-1));
+      this.behindAt.set(String(process), at);
     if (event.type === "commit-advanced") this.#commit = Math.max(this.#commit, event.to);
     if (event.type === "booted") this.crashed.delete(who);
     if (event.type !== "crashed") return;
     this.crashed.add(who);
+    this.crashedAt.set(who, at);
+    this.crowds.set(this.believers.size, at);
     this.believers.delete(who);
+    this.states.delete(who);
     this.identities.delete(who);
   }
 
   #addProgram({ event, process, at }: TraceEvent): void {
     const who = clientName(String(process));
-    if (event.type === "resource-refused") this.refusal = { ...event, who: clientName(event.client) };
+    if (event.type === "resource-refused") this.refusal = { ...event, who: clientName(event.client), at };
     if (event.type === "resource-wrote")
-      this.writes.push({ who: clientName(event.client), value: Number(event.value) });
+      this.writes.push({ who: clientName(event.client), value: Number(event.value), at });
     if (event.type === "own-deadline" && event.endsIn !== null) this.#deadlines.set(who, at + event.endsIn);
     if (event.type === "lock-watches") this.watched.set(who, event.identity);
     if (event.type === "lock-identity") {
@@ -172,19 +219,24 @@ export class Truth {
       this.identities.set(who, event.identity);
     }
     if (event.type === "lock-believes") {
+      this.crowds.set(this.believers.size, at);
       this.believers[event.holds ? "add" : "delete"](who);
-      this.crowds.add(this.believers.size);
+      if (event.holds) this.believedAt.set(who, at);
     }
     if (event.type !== "program-state") return;
+    const [was, is] = [this.states.get(who), event.state].map((state) => state === "not-started" || isAsking(state));
+    if (is && !was) {
+      this.askedAt.set(who, at);
+      this.onAttempt(who);
+    }
     this.states.set(who, event.state);
-    if (event.state === "acquiring") this.#deadlines.delete(who);
     if (event.state !== "gave-up") return;
     this.gaveUpAt.set(who, at);
     this.askedBeforeGivingUp.set(who, this.called.get(who));
     this.wasLate[(this.#deadlines.get(who) ?? Infinity) <= at ? "add" : "delete"](who);
   }
 
-  #addRequest({ event, process }: TraceEvent): void {
+  #addRequest({ event, process, at }: TraceEvent): void {
     const call = "call" in event ? this.calls.get(String(event.call)) : undefined;
     if (event.type === "sent") this.#addCall(clientName(String(process)), event);
     if (event.type === "console-read" && event.by === "prompt")
@@ -196,7 +248,9 @@ export class Truth {
     if (event.type === "etcd-received") this.#askers.set(event.call, clientName(event.client));
     if (event.type === "etcd-proposed") this.#askers.set(event.key, this.#askers.get(event.call));
     if (event.type === "etcd-proposed" && call) call.key = event.key;
-    if (event.type === "etcd-answered" && call) Object.assign(call, { isAnswered: true, error: event.error?.message });
+    if (event.type === "etcd-read-confirmed" && call) call.isConfirmed = true;
+    if (event.type === "etcd-answered" && call)
+      Object.assign(call, { isAnswered: true, answeredAt: at, error: event.error?.message });
     if (event.type === "etcd-watch-created") this.#watchers.set(event.watch, clientName(event.client));
     if (event.type === "etcd-watch-told") {
       const who = this.#watchers.get(event.watch) ?? "";
@@ -204,6 +258,7 @@ export class Truth {
     }
     if (event.type !== "etcd-applied" || this.applied.has(event.key)) return;
     this.applied.set(event.key, event);
+    this.appliedAt.set(event.key, at);
     if (event.granted !== null) this.leaseOwners.set(event.granted.lease, this.#askers.get(event.key));
   }
 
@@ -225,16 +280,15 @@ export class Truth {
     return [...this.applied.values()].flatMap(({ changes }) => changes);
   }
 
-  /** The transactions that were applied and changed nothing. */
+  /** The client's transactions that were applied during its present attempt, and changed nothing. */
   failedTransactionsOf(who: string): (Applied & { readonly txn: TxnRequest })[] {
     const entries = this.members
       .flatMap(({ log }) => log)
       .filter(({ data, type }) => type === "normal" && data.length > 0);
     return entries.flatMap((entry) => {
       const { request, asker, applied } = this.meaningOf(entry);
-      return request.txn !== null && asker === who && applied?.changes.length === 0
-        ? { ...applied, txn: request.txn }
-        : [];
+      const isCurrent = asker === who && this.isOfAttempt(who, this.appliedAt.get(applied?.key ?? ""));
+      return request.txn !== null && isCurrent && applied?.changes.length === 0 ? { ...applied, txn: request.txn } : [];
     });
   }
 
@@ -262,7 +316,7 @@ export class Truth {
         },
       ];
     });
-    for (const { id, log } of this.members) if (log.length < this.#commit) this.wasBehind.add(id);
+    for (const { id, durable } of this.members) if (durable < this.#commit) this.behindAt.set(id, this.at);
   }
 
   /** Gets all that a member has in memory, whenever the members are read. */

@@ -22,15 +22,20 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
   switch (event.type) {
     case "program-step":
       upsert(now.threads, threadAfter(now.threads, event, traced));
+      if (event.waits === "answer") now.shownState &&= "acquiring";
       return true;
     case "program-knows":
       if (event.value === null) now.variables = now.variables.filter((fact) => fact.name !== event.name);
       else upsert(now.variables, { name: event.name, value: event.value });
       return true;
     case "program-state":
+      if (isOnItsWay(event.state) && (!isOnItsWay(now.state) || now.askedAt === undefined)) {
+        endAttempt(now);
+        now.askedAt = at;
+      }
       if (event.state === "gave-up") now.setback = setbackOf(now, at);
-      if (event.state !== "not-started") delete now.ended;
-      else if (now.state !== "not-started") now.ended = now.state;
+      if (event.state !== "not-started") delete now.shownState;
+      else if (now.state !== "not-started") now.shownState = now.state;
       now.state = event.state;
       return true;
     case "program-failed":
@@ -38,6 +43,7 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
       return true;
     case "lock-identity":
       now.identity = event.identity;
+      if (event.identity !== null) delete now.loss;
       return true;
     case "own-deadline":
       now.deadline = event.endsIn === null ? null : at + event.endsIn;
@@ -57,8 +63,9 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
     case "booted":
       Object.assign(now, newClient(id, now.program), { notifications: now.notifications });
       delete now.listed;
-      delete now.setback;
-      delete now.ended;
+      endAttempt(now);
+      delete now.askedAt;
+      delete now.shownState;
       return true;
     case "paused":
     case "resumed":
@@ -69,11 +76,22 @@ export function applyClientEvent({ id, now }: TrackedClient, traced: TraceEvent)
   }
 }
 
-function setbackOf({ state, deadline }: LabClientView, at: Micros): Setback {
+const isAsking = (state: LabClientView["state"]): boolean => state === "acquiring" || state === "waiting";
+
+/** Some programs get their lease before they report that they are acquiring. */
+const isOnItsWay = (state: LabClientView["state"]): boolean => state === "not-started" || isAsking(state);
+
+function endAttempt(now: TrackedClient["now"]): void {
+  delete now.setback;
+  delete now.loss;
+}
+
+function setbackOf({ state, deadline, loss }: LabClientView, at: Micros): Setback {
   return {
     at,
     wasWorking: state === "working",
     wasLate: deadline !== null && deadline <= at,
+    ...(loss && { ending: loss.ending }),
   };
 }
 
@@ -91,8 +109,7 @@ function threadAfter(
 
 /** Whether any running client is acquiring or waiting for the lock. */
 export function isWanted(clients: ReadonlyMap<ProcessId, TrackedClient>): boolean {
-  for (const { now } of clients.values())
-    if (now.liveness === "running" && (now.state === "acquiring" || now.state === "waiting")) return true;
+  for (const { now } of clients.values()) if (now.liveness === "running" && isAsking(now.state)) return true;
   return false;
 }
 

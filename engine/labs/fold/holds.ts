@@ -24,7 +24,7 @@ const LOSSES: Readonly<Record<LockLossReason, HoldEnding>> = {
 
 /** @param owner the holder's client just before the end, if the hold has one */
 export function endingOf(
-  hold: Hold,
+  hold: Pick<Hold, "leases">,
   why: LockLossReason | null,
   owner: LabClientView | undefined,
   at: Micros,

@@ -2,6 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { VoteDetails } from "../../raft/events.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { Timing } from "../../systems/contract/config.ts";
 import { CANDIDACIES_KEPT, type Candidacy, type MemberView, type VoteView } from "../../trace/view.ts";
 import { reasonParams } from "./notes.ts";
 
@@ -11,10 +12,12 @@ const NONE = Number.POSITIVE_INFINITY;
 
 export class Candidacies {
   readonly #all: Candidacy[];
+  readonly #timeout: Micros;
   /** The id of the earliest candidacy that changed since the last delta. */
   #changedFrom = NONE;
 
-  constructor(candidacies: readonly Candidacy[]) {
+  constructor(candidacies: readonly Candidacy[], { tick, electionTicks }: Timing) {
+    this.#timeout = tick * electionTicks;
     this.#all = [...candidacies];
   }
 
@@ -46,9 +49,10 @@ export class Candidacies {
       case "vote-cast":
         return this.#answer(event, member, { at, answer: "granted", counted: false, reason: null });
       case "vote-refused":
+        return this.#answer(event, member, { at, answer: "denied", counted: false, reason: reasonParams(event.why) });
       case "vote-ignored": {
-        const answer = event.type === "vote-refused" ? "denied" : "ignored";
-        return this.#answer(event, member, { at, answer, counted: false, reason: reasonParams(event.why) });
+        const reason = { ...reasonParams(event.why), ...this.#lateTimer(member, at) };
+        return this.#answer(event, member, { at, answer: "ignored", counted: false, reason });
       }
       case "message-ignored": {
         const { message, why } = event;
@@ -61,6 +65,12 @@ export class Candidacies {
       default:
         return;
     }
+  }
+
+  /** A voter measures the leader's silence with its own timer. This says why that is behind, if it misled the voter. */
+  #lateTimer({ timer, fsyncs }: MemberView, at: Micros): { readonly lateBy?: string } {
+    if (timer?.kind !== "election" || at - (timer.stop?.restartedAt ?? timer.setAt) <= this.#timeout) return {};
+    return { lateBy: timer.stop?.by ?? (fsyncs > 0 ? "disk" : "clock") };
   }
 
   /** Ends the member's open candidacy, if it has one. */

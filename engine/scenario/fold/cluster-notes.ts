@@ -46,6 +46,7 @@ export const CLUSTER_NOTES = {
   "conf-switched": "news",
   "conf-change-refused": "news",
   "transfer-started": "news",
+  "transfer-done": "news",
   "transfer-aborted": "news",
   "transfer-refused": "news",
   "transfer-dropped": "news",

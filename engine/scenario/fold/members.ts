@@ -1,9 +1,10 @@
 /** Reduces trace events to the view of each member: role, term, log, timers and disk. */
+import type { Micros } from "../../base/units.ts";
 import type { ConfState, NodeId } from "../../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../../replica/events.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent, SimulatorEvent } from "../../sim/events.ts";
-import { type Ballot, type ConfView, type MemberView, newMember } from "../../trace/view.ts";
+import { type Ballot, type ConfView, type MemberView, newMember, type TimerView } from "../../trace/view.ts";
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";
 import { entryText, type Notes, reasonParams } from "./notes.ts";
@@ -26,6 +27,9 @@ export class MemberViews {
   /** Caches the member of the last event. Events of one member come in runs, and this is faster than a map lookup. */
   #recent: TrackedMember | undefined;
   #gone: ProcessId[] = [];
+  /** The last fsync that has ended. It matters only within its own round, so a checkpoint leaves it out. */
+  #syncedMember: MemberDraft | undefined;
+  #syncedAt: Micros = -1;
   readonly #logs: Logs;
   readonly #clients: Clients;
   readonly #notes: Notes;
@@ -93,7 +97,7 @@ export class MemberViews {
     switch (event.type) {
       case "timer-set":
         if (event.timer === "election" && member.role === "leader") return true;
-        member.timer = { kind: event.timer, setAt: traced.at, firesAt: traced.at + event.firesIn };
+        member.timer = this.#timerAfter(member, event, traced.at);
         return true;
       case "wrote":
         member.diskBytes += event.bytes;
@@ -106,6 +110,8 @@ export class MemberViews {
         return true;
       case "synced":
         member.fsyncs = Math.max(0, member.fsyncs - 1);
+        this.#syncedMember = member;
+        this.#syncedAt = traced.at;
         return true;
       case "entries-shown":
         this.#append(traced, member, event.entries);
@@ -136,6 +142,14 @@ export class MemberViews {
     }
   }
 
+  /** A member drops its ticks while it waits for an fsync. Its timer then goes on with a later deadline. */
+  #timerAfter(member: MemberDraft, { timer: kind, firesIn }: ReplicaEventOf<"timer-set">, at: Micros): TimerView {
+    const timer = { kind, setAt: at, firesAt: at + firesIn };
+    const before = member.timer;
+    const goesOn = this.#syncedAt === at && this.#syncedMember === member && before?.kind === kind;
+    return goesOn ? { ...timer, stop: stopOf(before, "disk") } : timer;
+  }
+
   /** Handles the simulator's lifecycle and disk events for a member. */
   addRunState(traced: TraceEvent, member: MemberDraft, event: AnyEvent): void {
     switch (event.type) {
@@ -147,6 +161,9 @@ export class MemberViews {
       case "crashed":
       case "panicked":
         return this.#onDown(member, event);
+      case "paused":
+        member.timer &&= { ...member.timer, stop: stopOf(member.timer, "pause") };
+        return;
       case "wiped":
         member.diskBytes = 0;
         return this.#truncateLog(member, 1);
@@ -253,6 +270,8 @@ export class MemberViews {
       case "transfer-started":
         return notes.add(traced, "transfer-started", { to: event.to, term: event.term });
       case "transfer-aborted":
+        if (this.#hasTakenOver(event)) return notes.add(traced, "transfer-done", { to: event.to });
+        return notes.add(traced, event.type, { to: event.to, ...reasonParams(event.why) });
       case "transfer-refused":
         return notes.add(traced, event.type, { to: event.to, ...reasonParams(event.why) });
       case "timeout-now-received":
@@ -262,6 +281,13 @@ export class MemberViews {
       default:
         return;
     }
+  }
+
+  /** Raft also clears a transfer that has worked: the leader then adopts the term in which its successor campaigns. */
+  #hasTakenOver({ to, term, why }: ReplicaEventOf<"transfer-aborted">): boolean {
+    const successor = this.#members.get(to as string as ProcessId)?.draft;
+    const campaigns = successor?.term === term && (successor.role === "candidate" || successor.role === "leader");
+    return why.rule === "role-changed" && campaigns;
   }
 
   #onDown(member: MemberDraft, event: SimulatorEvent & { type: "crashed" | "panicked" }): void {
@@ -389,4 +415,8 @@ function ballot(granted: boolean | null): Ballot {
 
 function processOf(node: NodeId | null): ProcessId | null {
   return node as string | null as ProcessId | null;
+}
+
+function stopOf({ stop, setAt }: TimerView, by: "disk" | "pause"): NonNullable<TimerView["stop"]> {
+  return { by, restartedAt: stop?.restartedAt ?? setAt };
 }

@@ -30,6 +30,7 @@ const SCENE_NOTES = new Set([
   "conf-joint",
   "conf-switched",
   "transfer-started",
+  "transfer-done",
   "transfer-aborted",
 ]);
 const CAMPAIGNS = new Set(["election-started", "pre-election-started"]);

@@ -69,7 +69,7 @@ export class RedisOracle implements Oracle {
       this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
       return true;
     }
-    if (event.type === "redis-role" || event.type === "crashed") {
+    if (event.type === "redis-role" || event.type === "crashed" || event.type === "sentinel-switch") {
       const { primary, acting } = primacyAfter(this.#facts, process, event);
       this.#facts.acting = acting;
       if (primary === null || primary === this.#facts.primary || this.#mode === "majority") return false;

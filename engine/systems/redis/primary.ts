@@ -13,6 +13,9 @@ export const NO_PRIMACY: Primacy = { primary: null, acting: [] };
 
 /** A former primary that restarts does not displace the one that the sentinel has promoted. */
 export function primacyAfter(before: Primacy, server: ProcessId, event: AnyEvent): Primacy {
+  // The sentinel may choose a server that already acts as a primary, and that reports no change of role.
+  if (event.type === "sentinel-switch")
+    return before.acting.includes(event.to) ? { ...before, primary: event.to } : before;
   if (event.type !== "redis-role" && event.type !== "crashed") return before;
   const isPrimary = event.type === "redis-role" && event.role === "primary";
   const acting = [...before.acting.filter((id) => id !== server), ...(isPrimary ? [server] : [])];

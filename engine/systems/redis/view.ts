@@ -20,6 +20,24 @@ export interface RedisWrite {
   /** The value that it wrote or deleted, and the client that had set that value. */
   readonly value: string;
   readonly owner: ProcessId | null;
+  /** When that client sent the command that set the value. It tells which of the client's attempts the key belongs to. */
+  readonly askedAt: Micros;
+}
+
+/** A stream of writes goes on from the last write that its primary had when it began to act as one. */
+export interface StreamView {
+  readonly id: number;
+  readonly after: Pick<RedisWrite, "stream" | "index"> | null;
+}
+
+/** A client's latest WAIT. */
+export interface WaitView {
+  readonly id: ProcessId;
+  readonly sentAt: Micros;
+  /** The chain of the write that it follows. */
+  readonly chain: number | null;
+  /** Set once the client has the answer. A null count stands for an error. */
+  readonly result?: { readonly at: Micros; readonly count: number | null };
 }
 
 export interface HistoryView {
@@ -52,6 +70,8 @@ export interface SentinelView extends MonitorView {
 
 export interface RedisView extends StackTables {
   readonly histories: ReadonlyMap<ProcessId, HistoryView>;
+  readonly streams: ReadonlyMap<number, StreamView>;
+  readonly waits: ReadonlyMap<ProcessId, WaitView>;
   readonly monitors: ReadonlyMap<ProcessId, SentinelView>;
   /** The latest few, oldest first. The last one names the primary. */
   readonly takeovers: ReadonlyMap<number, Takeover>;

@@ -29,6 +29,18 @@ const css = sheets.map((sheet) => readText(site, sheet)).join("");
 const styled = new Set(css.match(/(?<=\[)data-[\w-]+/g));
 const resize = installBrowser(query, sheets.map(urlOf), screen);
 
+// React splits a render into more tasks on a busy machine, so its tasks are counted.
+let waitingTasks = 0;
+Object.assign(globalThis, {
+  setImmediate(/** @type {() => void} */ task) {
+    waitingTasks += 1;
+    void setImmediate().then(() => {
+      waitingTasks -= 1;
+      task();
+    });
+  },
+});
+
 await import(urlOf(entry));
 while (document.querySelector("[data-picture]") === null) {
   if (document.querySelector(".failed") !== null || performance.now() > START_MS_MAX)
@@ -42,7 +54,7 @@ async function answer(request) {
   const leader = document.querySelector(LEADER);
   if (request.isCrashed && leader instanceof HTMLElement) leader.click();
   resize(request.screen);
-  for (let i = 0; i < TASKS_TO_SETTLE; i += 1) await setImmediate();
+  for (let idle = 0; idle < TASKS_TO_SETTLE; idle = waitingTasks === 0 ? idle + 1 : 0) await setImmediate();
   const page = document.querySelector("#root > *");
   if (page === null || page.querySelector(".failed") !== null) throw new Error(document.body.textContent);
   parentPort?.postMessage(stillMarkup(page, styled));

@@ -1,5 +1,5 @@
 /** The headline's rules for a run with lock clients. `lock-headline.ts` gives their order. */
-import { clientName, isDown, type LabView, type Micros } from "../../../../engine/index.ts";
+import { clientName, isDown, type LabView, type Leg, type Micros, type ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { entryOf } from "../stack/etcd/write-chain.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
@@ -10,8 +10,9 @@ import { queueNews, setbackNews } from "../waits/setbacks.ts";
 import { hasLock } from "../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { comparisonSentence, failedComparisonOf } from "../stack/etcd/comparison.ts";
-import { currentStep, isDeletion } from "../stack/chain.ts";
+import { type Chain, currentStep, isDeletion } from "../stack/chain.ts";
 import { holdersLease, pendingRevocation } from "../stack/etcd/revocation.ts";
+import { legsOf } from "../stack/hops.ts";
 import { stateText } from "./lock-text.ts";
 import type { Facts, Headline, Rule } from "./rule.ts";
 import { catchingUp, hasStopped } from "./step-rules.ts";
@@ -59,11 +60,20 @@ export function lockFactsOf(facts: Facts): LockFacts | null {
   return view.lab === null || summary === null ? null : { ...facts, lab: view.lab, summary };
 }
 
-/** The reason why a client has just given up takes the place of any other detail. */
+/**
+ * The reason why a client has just given up takes the place of any other detail. The steps of its own cleanup would hide
+ * that, so above them it is the title.
+ */
 export function setback(reasonOf?: Parameters<typeof setbackNews>[2]): Rule<LockFacts> {
-  return ({ view, language }, rest) => {
-    const reason = setbackNews(view, language.lang, reasonOf);
-    return reason === null ? null : { ...rest(), detail: reason, isRunOn: false, isReason: false };
+  return ({ view, lab, language, chain }, rest) => {
+    const news = setbackNews(view, language.lang, reasonOf);
+    if (news === null) return null;
+    const { client, sentence } = news;
+    const isOwn = chain?.kind === "write" && chain.legs[0]?.from === client.id;
+    const isCleanup = isOwn && (chain.legs[0]?.start ?? 0) >= (lab.setbackAt ?? 0) && !hasStopped(chain);
+    return isCleanup
+      ? { title: sentence, detail: "" }
+      : { ...rest(), detail: sentence, isRunOn: false, isReason: isOwn && hasStopped(chain) };
   };
 }
 
@@ -102,11 +112,35 @@ export function electionUnderLock(facts: LockFacts): Headline | null {
   return { title, detail: stall ?? election.detail, event: election.title };
 }
 
-/** An election's result gives way to other steps, to the user's next action, and to a handover. */
-export function isResultNews({ view, lab, chain }: LockFacts, wonAt: Micros): boolean {
-  if (chain !== null) return chain.kind === "election";
-  const hasChangedHands = lab.held.some(({ from, to }) => (to ?? from) > wonAt);
-  return view.at - wonAt < RESULT_SHOWN && lastActionAt(view) <= wonAt && !hasChangedHands;
+/** Whether a leg belongs to an event that has steps of its own. A lease's grant, a renewal and a poll have none. */
+function beginsSteps({ kind, cause }: Leg): boolean {
+  if (cause?.is === "write") return cause.action !== "grant" && !cause.isRenewal && !cause.isRejoin;
+  if (cause?.is === "command") return cause.headsFor !== undefined;
+  return kind === "apply" || cause?.is === "catch-up" || cause?.is === "expiry";
+}
+
+/**
+ * What happened to the servers at this time is news until the user acts, the lock changes hands, a client gives up, or
+ * another event has had its steps. None of these can be undone, so the news never returns.
+ *
+ * @param client the one whose key it concerns. The news also ends when that asks for the lock again.
+ */
+export function isStillNews({ view, lab }: LockFacts, at: Micros, client?: ProcessId | null): boolean {
+  const askedAt = lab.clients.find(({ id }) => id === client)?.askedAt;
+  const changedAt = lab.held.map(({ from, to }) => to ?? from);
+  const toldAt = legsOf(view).findLast(beginsSteps)?.start;
+  return Math.max(lastActionAt(view), lab.setbackAt ?? 0, askedAt ?? 0, toldAt ?? 0, ...changedAt) <= at;
+}
+
+/** Whether these are the steps of an election, or of a write that an election has cost. */
+export const isOfElection = (chain: Chain | null): boolean =>
+  chain?.kind === "election" || chain?.entry?.stage === "lost";
+
+/** An election's result also gives way to the steps of any other event. */
+export function isResultNews(facts: LockFacts, wonAt: Micros): boolean {
+  const { view, chain } = facts;
+  if (chain?.kind === "election") return true;
+  return (chain === null || isOfElection(chain)) && view.at - wonAt < RESULT_SHOWN && isStillNews(facts, wonAt);
 }
 
 /** Empty unless the lock has had one holder since that time. */
@@ -170,7 +204,7 @@ function holdOf(lab: LabView) {
 }
 
 function stallText({ view, language }: Facts): string | null {
-  if (view.etcd === null) return null;
+  if (view.etcd === null) return queueNews(view, language.lang);
   const sentences = [majorityText(view, language).trim(), stallNews(view, language), queueNews(view, language.lang)];
   return sentences.filter(Boolean).join(LOCK_MESSAGES[language.lang].space) || null;
 }

@@ -9,7 +9,8 @@ import type { ClusterStatus, Headline } from "./cluster-status.ts";
 import { describeStatus, partitionText } from "./cluster-text.ts";
 import { STATUS_MESSAGES } from "./status-messages.ts";
 import { RAFT_MESSAGES } from "../raft/messages.ts";
-import { votesMissing } from "../raft/tally.ts";
+import { canWin } from "../raft/chances.ts";
+import { latestElection, votesMissing } from "../raft/tally.ts";
 
 /**
  * The Raft view's headline. A violated invariant stays in it for the rest of the run. An election that can succeed
@@ -22,13 +23,10 @@ export function raftTitle(language: Language, view: Mirror, head: Headline, requ
   const status: ClusterStatus = isElectable ? { is: "waiting" } : head.status;
   const messages = RAFT_MESSAGES[language.lang];
   if (view.violation !== null) return STATUS_MESSAGES[language.lang].violated + messages.stop;
-  const open = view.candidacies.findLast(({ outcome }) => outcome === "open");
+  // The tally beside the headline shows the first of the latest election's candidates.
+  const open = latestElection(view.candidacies).find(({ outcome }) => outcome === "open");
   const isElecting = "term" in status ? status.is !== "leads" && (open?.term ?? 0) >= status.term : isElectable;
-  if (isElecting && view.status.hasQuorum && open !== undefined) {
-    if (!open.pre && isStalled(view, open)) return messages.tooFewVotes(open.candidate, open.term);
-    const needs = open.pre ? messages.needsPreVotes : messages.needs;
-    return needs(open.candidate, votesMissing(open), open.term);
-  }
+  if (isElecting && view.status.hasQuorum && open !== undefined) return candidacyText(view, open, language);
   // The detail counts a paused member as up.
   if (status.is === "majority-down" && status.up < head.up)
     return REGISTER_MESSAGES[language.lang].tooFewRun(status.up, status.members, status.needed);
@@ -40,9 +38,18 @@ export function raftTitle(language: Language, view: Mirror, head: Headline, requ
   return describeStatus(language, status) + messages.stop;
 }
 
+/** While answers are on their way, the words for a hopeless candidate leave the result to them. */
+function candidacyText(view: Mirror, candidacy: Candidacy, { lang }: Language): string {
+  const { needs, needsPreVotes, tooFewVotes, tooFewPreVotes, asks } = RAFT_MESSAGES[lang];
+  const { candidate, term, pre } = candidacy;
+  if (isStalled(view, candidacy)) return (pre ? tooFewPreVotes : tooFewVotes)(candidate, term);
+  if (!canWin(view, candidacy)) return asks(candidate, term, pre);
+  return (pre ? needsPreVotes : needs)(candidate, votesMissing(candidacy), term);
+}
+
 /** Once its requests and their answers have come to rest, a candidate can only wait for the next timer. */
 function isStalled(view: Mirror, { candidate, from: since }: Candidacy): boolean {
-  const legs = ofKind(legsOf(view), "vote-request", "vote").filter(
+  const legs = ofKind(legsOf(view), "vote-request", "vote", "pre-vote-request", "pre-vote").filter(
     ({ from, to, start }) => start >= since && (from === candidate || to === candidate),
   );
   return legs.length > 0 && isQuiet(legs, view);

@@ -1,31 +1,30 @@
 /** The headline above Redis's picture. */
-import { clientName, linked, type Micros, present, SECOND } from "../../../../engine/index.ts";
+import { clientName, linked, present } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { lastActionAt } from "../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { type Chain, currentStep } from "../stack/chain.ts";
 import { letterOf } from "../stack/client-model.ts";
 import {
   commandOf,
   failoverObstacle,
-  inheritance,
+  isInWait,
   isRunning,
   keyOn,
   lastTakeover,
   primaryFault,
   primaryOf,
+  replicasAwaited,
   serversAs,
   writeOf,
 } from "../stack/redis/facts.ts";
 import { redisTrouble } from "../stack/redis/programs.ts";
 import { factsOf, firstOf, type HeadlineOf } from "./choose.ts";
 import * as damage from "./damage-rules.ts";
-import { holderRemark, type LockFacts, lockFactsOf, lockState, setback } from "./lock-rules.ts";
-import { stateText } from "./lock-text.ts";
+import { type LockFacts, lockFactsOf, lockState, setback } from "./lock-rules.ts";
 import type { Headline, Rule } from "./rule.ts";
 import { isStuck } from "./step-rules.ts";
+import { afterTakeover, lostInTakeover } from "./takeover-rules.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -46,22 +45,12 @@ const MESSAGES = defineMessages({
     awaited: "A replica takes over once the sentinel notices.",
     twoPrimaries: (ids: string) => `${ids} each act as the primary.`,
     replaced: (old: string, id: string) => `${old} does not know that ${id} has replaced it, and still takes writes.`,
-    twoAnswers: (first: string, second: string, id: string) =>
-      `The old primary said OK to ${first} before ${id} had the key. So ${id} said OK to ${second}.`,
-    formerPrimary: "One of them got its key from a primary that had already been replaced.",
-    newPrimary: (id: string) => `${id} is the new primary.`,
-    restarted: (id: string) => `${id} has restarted.`,
-    inherits: {
-      kept: (_id: string, _who: string): string => "The copy had arrived in time. Nothing made sure of that.",
-      lost: (id: string, who: string) => `The old primary had ${who}’s key, but ${id} took over without it.`,
-      outdated: (id: string, who: string) =>
-        `${id} took over with ${who}’s old key, which the old primary no longer had.`,
-      free: (_id: string, _who: string): string => "The lock was free, so there was no key to lose.",
-      forgot: (id: string, who: string) => `${id} kept ${who}’s key only in memory, and lost it in the crash.`,
-    },
-    reloaded: (id: string, who: string) => `${id} has read ${who}’s key back from its disk.`,
     uncopied: (who: string, id: string) => `${who} holds the lock, but only ${id} knows.`,
     answersFirst: "Redis answers before a replica has the key.",
+    copyGone: "WAIT had confirmed a copy, but no replica has it now.",
+    inWait: (who: string, count: number) =>
+      `${who} has the key, and waits for ${count === 1 ? "a replica" : `${count} replicas`} to confirm it.`,
+    waitBlocks: "WAIT blocks for up to 1 s.",
     asks: (who: string) => `${who} asks for the lock.`,
     gets: (who: string) => `${who} asks first, and gets the key.`,
     overwrites: (who: string) => `By ${who}’s clock, the key’s time has passed.`,
@@ -87,20 +76,11 @@ const MESSAGES = defineMessages({
     awaited: "哨兵察觉之后，会由一个副本接替。",
     twoPrimaries: (ids) => `${ids} 都以主节点自居。`,
     replaced: (old, id) => `${old} 不知道自己已被 ${id} 取代，仍在接受写入。`,
-    twoAnswers: (first, second, id) => `${id} 还没收到键，旧主节点就答应了 ${first}。于是 ${id} 又答应了 ${second}。`,
-    formerPrimary: "其中一个的键来自已被取代的主节点。",
-    newPrimary: (id) => `${id} 是新的主节点。`,
-    restarted: (id) => `${id} 已重启。`,
-    inherits: {
-      kept: () => "复制及时送达了，但这没有任何保证。",
-      lost: (id, who) => `旧主节点有 ${who} 的键，${id} 接替时却没有。`,
-      outdated: (id, who) => `${id} 接替时还留着 ${who} 的旧键，而旧主节点已经没有它了。`,
-      free: () => "当时锁是空闲的，所以没有键可丢。",
-      forgot: (id, who) => `${id} 只把 ${who} 的键放在内存里，宕机时丢掉了。`,
-    },
-    reloaded: (id, who) => `${id} 已从磁盘读回 ${who} 的键。`,
     uncopied: (who, id) => `${who} 持有锁，但只有 ${id} 知道。`,
     answersFirst: "Redis 不等副本收到键就答复。",
+    copyGone: "WAIT 确认过副本，但现在没有副本还有它。",
+    inWait: (who, count) => `${who} 已写入键，正等 ${count} 个副本确认。`,
+    waitBlocks: "WAIT 最多阻塞 1 秒。",
     asks: (who) => `${who} 请求锁。`,
     gets: (who) => `${who} 最先请求，拿到了键。`,
     overwrites: (who) => `按 ${who} 的时钟，键里的时间已过。`,
@@ -109,9 +89,6 @@ const MESSAGES = defineMessages({
     expires: (who) => `${who} 的键已到期。`,
   },
 });
-
-/** A handover may interrupt the news of a failover, so that lasts longer than one turn. */
-const TAKEOVER_SHOWN: Micros = 7 * SECOND;
 
 const RULES: readonly Rule<LockFacts>[] = [
   // Something has been damaged.
@@ -126,34 +103,15 @@ const RULES: readonly Rule<LockFacts>[] = [
   // Something is happening, or has just happened.
   command,
   twoPrimaries,
-  withoutSentinel,
   afterTakeover,
   // The state of things.
+  withoutSentinel,
+  awaitedCopy,
   lockState,
 ];
 
 export const redisHeadline: HeadlineOf = (...given) =>
   firstOf(RULES, present(lockFactsOf(factsOf(...given)), "lock clients"));
-
-/** Two clients claim the lock, because the first one's key did not survive a change of primary. */
-function lostInTakeover({ view, lab, language, summary }: LockFacts): Headline | null {
-  const messages = MESSAGES[language.lang];
-  const takeover = lastTakeover(view);
-  const overlap = lab.overlaps.findLast(({ to }) => to === null);
-  if (!takeover?.from || !overlap || primaryFault(view) !== null || overlap.from < takeover.at) return null;
-  const alarm = { title: stateText(language, summary)[0], topic: "alarm", event: null } as const;
-  if (overlap.why === "no-place") return { ...alarm, detail: messages.formerPrimary };
-  const { is, who } = inheritance(takeover);
-  const { to, at, isPromotion } = takeover;
-  const believedFrom = lab.believed.findLast(({ client }) => client === overlap.first)?.from ?? at;
-  const isFirsts = who === clientName(overlap.first) && believedFrom <= at;
-  if ((is !== "lost" && is !== "forgot") || !isFirsts || keyOn(view, to)?.owner !== overlap.second) return null;
-  const wasTooEarly = is === "lost" && isPromotion;
-  return {
-    ...alarm,
-    detail: wasTooEarly ? messages.twoAnswers(who, clientName(overlap.second), to) : messages.inherits[is](to, who),
-  };
-}
 
 function noPrimary({ view, language, summary: { verdict } }: LockFacts): Headline | null {
   const messages = MESSAGES[language.lang];
@@ -168,7 +126,7 @@ function noPrimary({ view, language, summary: { verdict } }: LockFacts): Headlin
 
 /** A replica is up, but a fault keeps the holder's key from it. */
 function uncopiedKey({ view, language, chain, summary: { verdict } }: LockFacts): Headline | null {
-  const { uncopied, answersFirst } = MESSAGES[language.lang];
+  const { uncopied, answersFirst, copyGone } = MESSAGES[language.lang];
   const primary = primaryOf(view);
   const key = keyOn(view, primary);
   const replicas = serversAs(view, "replica");
@@ -181,7 +139,8 @@ function uncopiedKey({ view, language, chain, summary: { verdict } }: LockFacts)
     return null;
   const isKnownElsewhere = view.memberIds.some((id) => id !== primary && keyOn(view, id)?.value === key.value);
   if (isKnownElsewhere || replicas.some((id) => isRunning(view, id) && linked(view.cuts, primary, id))) return null;
-  return { title: uncopied(clientName(verdict.id), primary), detail: answersFirst, isReason: chain !== null };
+  const detail = replicasAwaited(view) > 0 ? copyGone : answersFirst;
+  return { title: uncopied(clientName(verdict.id), primary), detail, isReason: chain !== null };
 }
 
 function command({ view, language, chain }: LockFacts, rest: () => Headline): Headline | null {
@@ -198,6 +157,7 @@ function commandTitle(view: Mirror, { kind, legs }: Chain, lang: Lang): string |
   const who = letterOf(legs[0]?.from);
   const { intent, name } = commandOf(legs) ?? {};
   if (legs[0]?.to !== primaryOf(view)) return null;
+  if (view.lab?.clients.some((client) => client.id === legs[0]?.from && isInWait(client))) return null;
   if (kind === "expiry") return messages.expires(letterOf(write?.owner));
   if (intent === "release")
     return write && write.owner !== write.command?.client
@@ -215,28 +175,16 @@ function twoPrimaries({ view, language: { lang, list }, chain }: LockFacts): Hea
   return { title: MESSAGES[lang].twoPrimaries(list(running)), detail: MESSAGES[lang].replaced(old, primary) };
 }
 
-function afterTakeover(facts: LockFacts, rest: () => Headline): Headline | null {
-  const { view, lab, language, chain } = facts;
-  const messages = MESSAGES[language.lang];
-  const takeover = lastTakeover(view);
-  if (!takeover?.from) return null;
-  const { from, to, at, isPromotion } = takeover;
-  if (view.at >= at + TAKEOVER_SHOWN || lastActionAt(view) > at) return null;
-  const { is, who } = inheritance(takeover);
-  const isRestart = from === to && !isPromotion;
-  const details = isRestart
-    ? { ...messages.inherits, lost: messages.inherits.forgot, kept: messages.reloaded, outdated: messages.reloaded }
-    : messages.inherits;
-  // A key that had expired by then decided nothing.
-  const wasHeld = lab.held.some((hold) => hold.from <= at && (hold.to ?? Infinity) >= at);
-  const detail = wasHeld || is === "free" ? details[is](to, who) : rest().detail;
-  if (chain !== null && chain.kind !== "failover") return { ...rest(), detail, isRunOn: false };
-  const event = (isRestart ? messages.restarted : messages.newPrimary)(to);
-  const { space, stop } = LOCK_MESSAGES[language.lang];
+/** The client has its OK, so it is not unaware of its key. It only may not rely on it yet. */
+function awaitedCopy({ view, lab, language, summary: { verdict } }: LockFacts): Headline | null {
+  const client = verdict.is === "unaware" ? lab.clients.find(({ id }) => id === verdict.id) : undefined;
+  if (client === undefined || !isInWait(client)) return null;
+  const { inWait, waitBlocks } = MESSAGES[language.lang];
   return {
-    title: event + (holderRemark(facts, at) || space + rest().title + stop),
-    detail,
-    event,
+    title: inWait(clientName(client.id), replicasAwaited(view)),
+    detail: waitBlocks,
+    topic: "lock",
+    event: null,
   };
 }
 

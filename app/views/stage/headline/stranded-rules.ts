@@ -5,7 +5,7 @@ import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { ofKind } from "../stack/chain.ts";
 import { legsOf } from "../stack/hops.ts";
 import { isCutOff } from "../stack/raft/choose-chain.ts";
-import type { LockFacts } from "./lock-rules.ts";
+import { isOfElection, isStillNews, type LockFacts } from "./lock-rules.ts";
 import type { Headline } from "./rule.ts";
 
 const MESSAGES = defineMessages({
@@ -31,10 +31,13 @@ export function strandedWrite({ view, language, chain, summary }: LockFacts): He
   return { title: title(leader), detail: reason, isReason: true };
 }
 
-/** Afterwards, the outcome stands under any title that has no more urgent detail. */
-export function harmlessLoss({ view, language }: LockFacts, rest: () => Headline): Headline | null {
+/** Once the next leader is elected, the outcome stands under any title that has no more urgent detail. */
+export function harmlessLoss(facts: LockFacts, rest: () => Headline): Headline | null {
+  const { view, language, chain } = facts;
   const { strandedAt, from = "", entry = "" } = legsOf(view).findLast((leg) => leg.strandedAt !== undefined) ?? {};
   if (strandedAt === undefined || view.at >= strandedAt + OUTCOME_SHOWN || lastActionAt(view) > strandedAt) return null;
-  if (tablesOf(view)?.entries?.get(entry)?.stage !== "lost") return null;
-  return { ...rest(), detail: MESSAGES[language.lang].harmless(from), isRunOn: false, isReason: false };
+  const lost = tablesOf(view)?.entries?.get(entry);
+  if (lost?.stage !== "lost" || !isStillNews(facts, view.status.since, lost.owner)) return null;
+  const detail = MESSAGES[language.lang].harmless(from);
+  return { ...rest(), detail, isRunOn: false, isReason: isOfElection(chain) };
 }

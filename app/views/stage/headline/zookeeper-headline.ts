@@ -6,6 +6,7 @@ import { letterOf } from "../stack/client-model.ts";
 import { hasChangedLeader } from "../stack/raft/choose-chain.ts";
 import { meaningOfChain, zooKeeperOf } from "../stack/zookeeper/entries.ts";
 import { stoppedAtDisconnect, zooKeeperTrouble } from "../stack/zookeeper/programs.ts";
+import { queueNews } from "../waits/setbacks.ts";
 import { factsOf, firstOf, type HeadlineOf } from "./choose.ts";
 import * as damage from "./damage-rules.ts";
 import {
@@ -64,8 +65,8 @@ const RULES: readonly Rule<LockFacts>[] = [
   // The servers are in trouble, or have just been.
   lostQuorum,
   stoppedHolder,
-  harmlessLoss,
   setback(zooKeeperTrouble),
+  harmlessLoss,
   twoLeaders,
   changeOfLeader,
   // Something is happening.
@@ -88,7 +89,8 @@ function lostQuorum(facts: LockFacts): Headline | null {
 /** ZooKeeper keeps the znode through an election, but a careful client does not rely on that. */
 function stoppedHolder({ view, lab, language, chain }: LockFacts): Headline | null {
   const { client: id, identity } = lab.queue[0] ?? {};
-  if (!id || !stoppedAtDisconnect(view, id) || (chain !== null && chain.kind !== "election")) return null;
+  const owner = lab.clients.find((one) => one.id === id);
+  if (!id || !owner || !stoppedAtDisconnect(view, owner) || (chain !== null && chain.kind !== "election")) return null;
   const isItsTurn = lab.believed.findLast(({ client }) => client === id)?.identity === identity;
   if (!isItsTurn || zooKeeperOf(view).libraries.get(id)?.connectedAt !== null) return null;
   const { stops, unsure } = MESSAGES[language.lang];
@@ -119,12 +121,12 @@ function expiredSession({ view, language, chain }: LockFacts): Headline | null {
   return owner === null ? null : { title: expired(clientName(owner)), detail: throughLog };
 }
 
-function blockingZnode({ language, summary: { verdict } }: LockFacts): Headline | null {
+function blockingZnode({ view, language, summary: { verdict } }: LockFacts): Headline | null {
   const { orphan, dead, untilExpiry } = MESSAGES[language.lang];
   if (verdict.is !== "abandoned" && verdict.is !== "dead") return null;
   return {
     title: (verdict.is === "dead" ? dead : orphan)(clientName(verdict.id)),
-    detail: untilExpiry,
+    detail: queueNews(view, language.lang) ?? untilExpiry,
     topic: "lock",
     event: null,
   };

@@ -2,11 +2,12 @@
 import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../../engine/index.ts";
 import { DECLARED, sampleOf } from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
+import { isQueueEntry, type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
 import { cardOf, type CardStrings, type ClientCard } from "./card-text.ts";
 import { STORY_MESSAGES } from "../words/messages.ts";
 import { stringsFor } from "../words/prizes.ts";
 import { LOCK_MESSAGES, type LockMessages } from "./messages.ts";
+import { termsOf } from "./terms.ts";
 
 /** A comparison that a lock program makes, in the client's words. */
 export type Question = keyof LockMessages["questions"];
@@ -37,7 +38,7 @@ export function cardModel(
   // The queue counts the lease down, so the card has no times, and cannot say how long ago one expired.
   const base = { ...told, expired: (): string => [told.no, own.hasExpired].join(own.space) };
   // Between two rounds, a client keeps its last words.
-  const state = client.ended ?? sample.state;
+  const state = client.shownState ?? sample.state;
   const facts = { ...sample, state, id: client.id, lease: null, isObserver: isObserver(client.program) };
   const cardWith = (strings: CardStrings): ClientCard => cardOf(strings, facts, account, Infinity);
   if (!hasLock(lab)) return cardWith(base);
@@ -49,10 +50,11 @@ export function cardModel(
     const words = own.questions[question];
     return { belief: { is: "other", words }, text: [base.quote(words), truth], isTrue: undefined, isDown: false };
   }
-  const hasExpired = lab.held.findLast((hold) => hold.client === client.id)?.ending === "expired";
+  const hasExpired = client.loss?.ending === "expired";
   const no = [base.no, rivals || (hasExpired ? own.hasExpired : "")].join(own.space).trim();
-  const waits = waitingText(lab, row, own);
-  const wakes = lab.lab.startsWith("etcd") ? own.wakesWhenKey : own.wakesWhen;
+  const { entry } = termsOf(lab, lang);
+  const waits = waitingText(lab, row, own, entry);
+  const wakes = watchesOrphan(lab, row) ? own.wakesWhenOrphan : own.wakesWhen;
   // The sandbox names tokens and rivals, which a story leaves to its narration.
   const strings = {
     ...base,
@@ -61,7 +63,7 @@ export function cardModel(
     expired: (): string => no,
     nextInLine: rivals,
     says: { ...base.says, ...(waits !== null && { waits }) },
-    lab: { ...base.lab, watches: watchesOrphan(lab, row) ? own.wakesWhenOrphan : wakes },
+    lab: { ...base.lab, watches: (who: string): string => wakes(who, entry) },
   };
   const card = cardWith(strings);
   const [belief, truth] = card.text;
@@ -70,17 +72,17 @@ export function cardModel(
   return { ...card, text: [belief, facts.place === 0 ? base.notToldYet : rivals] };
 }
 
-/** Whether the client waits for one of etcd's keys that its owner no longer knows of. */
-export function watchesOrphan({ queue, lock }: LabView, { place }: LockRow): boolean {
-  const watched = queue.find(({ identity }) => identity === place?.watches);
-  return watched?.remark === "orphaned" && watched.identity.startsWith(`${lock}/`);
+/** Whether the client waits for a key or znode that its owner no longer knows of. */
+export function watchesOrphan(lab: LabView, { place }: LockRow): boolean {
+  const watched = lab.queue.find(({ identity }) => identity === place?.watches);
+  return watched?.remark === "orphaned" && isQueueEntry(lab, watched.identity);
 }
 
-function waitingText(lab: LabView, row: ClientRow, own: LockMessages): string | null {
+function waitingText(lab: LabView, row: ClientRow, own: LockMessages, entry: string): string | null {
   const { client, watches } = row;
   if (watches === null || lab.goal !== "lock") return null;
   if (!watchesOrphan(lab, row)) return own.waitsFor(clientName(watches));
-  return own.waitsForOrphan(watches === client.id ? null : clientName(watches));
+  return own.waitsForOrphan(watches === client.id ? null : clientName(watches), entry);
 }
 
 /** More clients than this are counted instead of named. */
@@ -107,7 +109,7 @@ export function statusText({ lang }: Language, { client, place, holds, watches }
     return messages.standings[standing];
   return state === "waiting" && watches
     ? messages.cardWaitsFor(clientName(watches))
-    : messages.states[client.ended ?? state];
+    : messages.states[client.shownState ?? state];
 }
 
 export const isObserver = (program: string): boolean =>

@@ -9,6 +9,8 @@ export const RAFT_MESSAGES = defineMessages({
     needsPreVotes: (id: string, count: number, term: number) =>
       `${id} needs ${count === 1 ? "one more pre-vote" : `${count} more pre-votes`} to run for term ${term}.`,
     tooFewVotes: (id: string, term: number) => `${id} has too few votes to lead term ${term}.`,
+    tooFewPreVotes: (id: string, term: number) => `${id} has too few pre-votes to run for term ${term}.`,
+    asks: (id: string, term: number, pre: boolean) => `${id} asks for ${pre ? "pre-" : ""}votes for term ${term}.`,
     repairs: (id: string, term: number) => `${id} leads term ${term} and repairs the logs.`,
 
     chooseFirst: "Choose who times out first.",
@@ -34,13 +36,20 @@ export const RAFT_MESSAGES = defineMessages({
     denied: (ids: string, reason: string) => `${ids} voted no${reason === "" ? "" : `: ${reason}`}.`,
     ignored: (ids: string, reason: string) => `${ids} ignored the request: ${reason}.`,
     ignoredBefore: (id: string, term: number) =>
-      `Voters ignored ${id} in term ${term}, because they had just heard from the leader (CheckQuorum).`,
+      `Voters ignored ${id} in term ${term}, because they thought that they still had a leader (CheckQuorum).`,
     granted: (ids: string, candidate: string) => `${ids} voted yes: ${candidate}’s log is at least as up to date.`,
     uncounted: (ids: string) => `${ids} voted yes, but the vote was not counted.`,
     newerLog: (candidate: string, ours: string, theirs: string) =>
       `the voter’s log (${ours}) is more up to date than ${candidate}’s (${theirs})`,
     alreadyVoted: (id: string) => `already voted for ${id} in this term`,
-    leaderAlive: (id: string) => `the leader, ${id}, was heard from less than an election timeout ago (CheckQuorum)`,
+    leaderAlive: (id: string) =>
+      `${id} had been heard from as the leader less than an election timeout before (CheckQuorum)`,
+    lateTimers: {
+      disk: "its timer had stood still while it waited for its disk",
+      pause: "its timer had stood still while it was paused",
+      clock: "its timer ran slow",
+    },
+    stillFollows: (cause: string, id: string) => `${cause}, so it still took ${id} for the leader (CheckQuorum)`,
     stillLeader: "it still acted as the leader (CheckQuorum)",
     lastEntry: (term: string, index: string) => (index === "0" ? "empty" : `term ${term}, index ${index}`),
 
@@ -54,10 +63,12 @@ export const RAFT_MESSAGES = defineMessages({
     writes: "writes",
     candidate: (pre: boolean): string => (pre ? "pre-candidate" : "candidate"),
     logTable: "Log indexes",
+    quoted: (value: string) => `“${value}”`,
+    typedEntry: (index: number, term: number) => `Entry ${index} of term ${term}`,
     logLost: (words: string, count: number, all: number) =>
-      `“${words}” is on ${count} of ${all}, and will never commit: another entry is committed at its index.`,
+      `${words} is on ${count} of ${all}, and will never commit: another entry is committed at its index.`,
     logOpen: (words: string, count: number, all: number) =>
-      `“${words}” is on ${count} of ${all}, and is not known to be committed.`,
+      `${words} is on ${count} of ${all}, and is not known to be committed.`,
     logColumnMember: "Member",
     logColumnLast: "Last index",
     logColumnDurable: "On disk",
@@ -73,6 +84,8 @@ export const RAFT_MESSAGES = defineMessages({
     needs: (id, count, term) => `${id} 还差 ${count} 票就能成为任期 ${term} 的领导者。`,
     needsPreVotes: (id, count, term) => `${id} 还差 ${count} 张预投票才能竞选任期 ${term}。`,
     tooFewVotes: (id, term) => `${id} 的票数不足以领导任期 ${term}。`,
+    tooFewPreVotes: (id, term) => `${id} 的预投票不足以竞选任期 ${term}。`,
+    asks: (id, term, pre) => `${id} 为任期 ${term} 请求${pre ? "预" : ""}投票。`,
     repairs: (id, term) => `${id} 领导任期 ${term}，正在修复日志。`,
 
     chooseFirst: "请选择谁最先超时。",
@@ -97,12 +110,14 @@ export const RAFT_MESSAGES = defineMessages({
     },
     denied: (ids, reason) => `${ids} 拒绝投票${reason === "" ? "" : `：${reason}`}。`,
     ignored: (ids, reason) => `${ids} 忽略了请求：${reason}。`,
-    ignoredBefore: (id, term) => `任期 ${term} 中，投票者刚收到过领导者的消息，所以忽略了 ${id}（CheckQuorum）。`,
+    ignoredBefore: (id, term) => `任期 ${term} 中，投票者以为领导者还在，所以忽略了 ${id}（CheckQuorum）。`,
     granted: (ids, candidate) => `${ids} 投了赞成票：${candidate} 的日志至少一样新。`,
     uncounted: (ids) => `${ids} 投了赞成票，但没有被计入。`,
     newerLog: (candidate, ours, theirs) => `投票者的日志（${ours}）比 ${candidate} 的（${theirs}）更新`,
     alreadyVoted: (id) => `本任期已投给 ${id}`,
-    leaderAlive: (id) => `不到一个选举超时之前还收到过领导者 ${id} 的消息（CheckQuorum）`,
+    leaderAlive: (id) => `不到一个选举超时之前还收到过 ${id} 以领导者身份发来的消息（CheckQuorum）`,
+    lateTimers: { disk: "它等待磁盘时计时器停了", pause: "它停顿时计时器停了", clock: "它的计时器走得慢" },
+    stillFollows: (cause, id) => `${cause}，所以它仍把 ${id} 当作领导者（CheckQuorum）`,
     stillLeader: "它当时仍以领导者自居（CheckQuorum）",
     lastEntry: (term, index) => (index === "0" ? "空" : `任期 ${term}，索引 ${index}`),
 
@@ -116,9 +131,11 @@ export const RAFT_MESSAGES = defineMessages({
     writes: "写入",
     candidate: (pre) => (pre ? "预候选者" : "候选者"),
     logTable: "日志索引",
+    quoted: (value) => `“${value}”`,
+    typedEntry: (index, term) => `任期 ${term} 的条目 ${index} `,
     logLost: (words, count, all) =>
-      `“${words}”在 ${all} 台中的 ${count} 台上，但永远不会提交：同一索引已提交了别的条目。`,
-    logOpen: (words, count, all) => `“${words}”在 ${all} 台中的 ${count} 台上，尚不知是否已提交。`,
+      `${words}在 ${all} 台中的 ${count} 台上，但永远不会提交：同一索引已提交了别的条目。`,
+    logOpen: (words, count, all) => `${words}在 ${all} 台中的 ${count} 台上，尚不知是否已提交。`,
     logColumnMember: "成员",
     logColumnLast: "最后索引",
     logColumnDurable: "已落盘",

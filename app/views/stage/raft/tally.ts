@@ -120,7 +120,8 @@ export function explainVotes(
     const reason =
       vote.reason === null ? "" : describeReason(language, named(labels, candidacy.candidate), id, vote.reason);
     const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
-    const key = sentence("");
+    // A late timer is one voter's own, and its sentence speaks of "it".
+    const key = sentence(vote.reason?.["lateBy"] === undefined ? "" : id);
     groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), named(labels, id)], sentence });
   }
   return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
@@ -140,8 +141,11 @@ export function explainIgnoredElection(language: Language, shown: Candidacy, all
 }
 
 function describeReason(language: Language, candidate: string, voter: ProcessId, reason: Note["figures"]): string {
-  const { newerLog, lastEntry, alreadyVoted, leaderAlive, stillLeader } = RAFT_MESSAGES[language.lang];
-  const { rule, vote, leader } = reason;
+  const { newerLog, lastEntry, alreadyVoted, leaderAlive, stillLeader, lateTimers, stillFollows } =
+    RAFT_MESSAGES[language.lang];
+  const { rule, vote, leader, lateBy } = reason;
+  if (lateBy === "disk" || lateBy === "pause" || lateBy === "clock")
+    return stillFollows(lateTimers[lateBy], String(leader));
   if (rule === "one-vote-a-term" && typeof vote === "string") return alreadyVoted(vote);
   if (rule === "leader-lease") return leader === voter ? stillLeader : leaderAlive(String(leader));
   if (rule !== "log-up-to-date") return language.translateText("rule", String(rule), reason);

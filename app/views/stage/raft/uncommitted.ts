@@ -1,6 +1,6 @@
 import { halvesOf, newestConf, type SimulationView } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { cellAt, counts, entryLabel } from "../../../shared/view/entries.ts";
+import { cellAt, counts, entryLabel, isTyped } from "../../../shared/view/entries.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 type Logs = Pick<SimulationView, "members" | "logs">;
@@ -29,7 +29,7 @@ export function describeUncommitted(
     const open = copies.find(({ cell, isCommitted }) => !isCommitted && cell.term === (term ?? cell.term))?.cell;
     if (open === undefined) continue;
     return (copies.some(({ isCommitted }) => isCommitted) ? messages.logLost : messages.logOpen)(
-      entryLabel(open, messages.noOp),
+      isTyped(open) ? messages.typedEntry(index, open.term) : messages.quoted(entryLabel(open, messages.noOp)),
       copies.filter(({ id, cell }) => cell.term === open.term && voters.has(id)).length,
       voters.size,
     );

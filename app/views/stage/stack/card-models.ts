@@ -20,6 +20,7 @@ export interface Trouble {
   readonly sentence?: string | undefined;
   /** For its stamp, longest first. */
   readonly short?: readonly string[];
+  readonly denial?: readonly string[];
 }
 
 interface Context extends StackOptions {
@@ -35,7 +36,7 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
     const { client } = row;
     const { id, liveness } = client;
     const card = cardModel(language, lab, accountFor(view), row, null);
-    const { where = "", sentence, short: trouble = [] } = context.troubleOf(row);
+    const { where = "", sentence, short: trouble = [], denial } = context.troubleOf(row);
     const isCutOff = isIsolated(id, view.memberIds, view.cuts);
     const fault = isDown(liveness) ? "crashed" : liveness === "paused" ? "paused" : isCutOff ? "partitioned" : null;
     return {
@@ -45,6 +46,7 @@ export function clientModels(view: Mirror, lab: LabView, context: Context): Clie
       tile: { id, state: tileStateOf(client), description: statusText(language, row) },
       where: fault === null ? where : LOCK_MESSAGES[lang][fault],
       trouble,
+      ...(denial && { denial }),
       doing: doingIn(client, lab, context),
     };
   });

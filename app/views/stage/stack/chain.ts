@@ -78,9 +78,9 @@ export function lastMove(legs: readonly Leg[]): Micros {
   return Math.max(...legs.map(({ start, end, stop, takenAt }) => takenAt ?? stop?.at ?? end ?? start));
 }
 
-export function isQuiet(legs: readonly Leg[], { at, network }: Mirror): boolean {
-  return at >= lastMove(legs) + Math.max(QUIET_MIN, QUIET_TRIPS * network.latencyMax);
-}
+export const quietSpan = ({ network }: Mirror): Micros => Math.max(QUIET_MIN, QUIET_TRIPS * network.latencyMax);
+
+export const isQuiet = (legs: readonly Leg[], view: Mirror): boolean => view.at >= lastMove(legs) + quietSpan(view);
 
 export const isCommitted = (entry: LogEntryView | undefined): boolean =>
   entry?.stage === "committed" || entry?.stage === "applied" || entry?.stage === "told";

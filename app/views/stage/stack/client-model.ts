@@ -13,6 +13,8 @@ export interface ClientModel {
   readonly where: string;
   /** Why it gets no further, or has given up, in several lengths. */
   readonly trouble: readonly string[];
+  /** The answer to its wrong belief, if its system knows more than that the key is gone. */
+  readonly denial?: readonly string[];
   /** What its program does. */
   readonly doing: Doing;
 }

@@ -1,8 +1,8 @@
 /** Says why a lock client has just given up, from the lab's own view. etcd knows its requests, and says more. */
-import { clientName, type Hold, type LabClientView } from "../../../../engine/index.ts";
+import { clientName, isDown, type LabClientView, type Setback } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { causeOf, hasFreshSetback, SETBACK_MESSAGES } from "../waits/setbacks.ts";
+import { causeOf, SETBACK_MESSAGES } from "../waits/setbacks.ts";
 import type { Trouble } from "./card-models.ts";
 
 /** The end of a sentence, and then the wordings for a card's stamp. */
@@ -13,16 +13,14 @@ export function setbackTrouble(
   view: Mirror,
   client: LabClientView,
   lang: Lang,
-  ownCause: (ending: Hold["ending"]) => SetbackCause | undefined,
+  ownCause: (setback: Setback) => SetbackCause | undefined,
 ): Trouble {
   const { id, setback } = client;
-  if (view.lab === null || setback === undefined || !hasFreshSetback(view, client)) return {};
+  if (view.lab === null || setback === undefined || isDown(client.liveness)) return {};
   const messages = SETBACK_MESSAGES[lang];
-  const shared = causeOf(view, view.lab, client, setback.at);
-  const hold = view.lab.held.findLast((one) => one.client === id && one.from <= setback.at);
-  const ending = setback.wasWorking && (hold?.to ?? Infinity) <= setback.at ? hold?.ending : undefined;
+  const shared = causeOf(view, view.lab, client);
   const own =
-    shared === "refused" ? messages.causes.refused : shared === "late" ? messages.causes.overdue : ownCause(ending);
+    shared === "refused" ? messages.causes.refused : shared === "late" ? messages.causes.overdue : ownCause(setback);
   const [cause, ...short] = own ?? [];
   return cause === undefined
     ? {}

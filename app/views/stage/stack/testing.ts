@@ -35,10 +35,12 @@ const idOf = (name: string) => (/^[A-Z]$/.test(name) ? `c${name.charCodeAt(0) - 
 
 /** The home page's lab, with changes such as `servers=5`. */
 function labWith(settings: string[]): LabConfig {
-  const { program, servers, clients, fenced, deadline } = Object.fromEntries(settings.map((one) => one.split("=")));
+  const { program, servers, clients, fenced, deadline, replicas } = Object.fromEntries(
+    settings.map((one) => one.split("=")),
+  );
   const declared = DECLARED.find(({ id }) => id === program);
   const lab = withClients(declared ? withProgram(HOME, declared) : HOME, Number(clients ?? 3));
-  const params = { ...lab.params, ...(deadline === "off" && { ownDeadline: false }) };
+  const params = { ...lab.params, replicas: Number(replicas ?? 0), ...(deadline === "off" && { ownDeadline: false }) };
   return { ...lab, params, servers: Number(servers ?? lab.servers), fenced: fenced === "on" };
 }
 
@@ -54,13 +56,14 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
   if (verb === "read")
     return [{ type: "read", ...request, serializable: names[0] === "serializable", immediate: true }];
   if (verb === "jump") return [{ type: "clock", process: ids[0]!, driftPpm: 0, jumpUs: Number(names[1]) * SECOND }];
+  if (verb === "transfer") return [{ type: "transfer", to: ids[0]! }];
   if (verb === "heal") return [{ type: "heal" }];
   if (verb === "slow") {
     const latency = Number(names[2]) * MS;
     const quality = { ...view.network, latencyMin: latency, latencyMax: latency };
     return [{ type: "link", link: { from: ids[0]!, to: ids[1]! }, quality }];
   }
-  if (verb === "cut") return [{ type: "cut", links: linksOf(ids[0]!, ids.slice(1)) }];
+  if (verb === "cut" || verb === "mend") return [{ type: verb, links: linksOf(ids[0]!, ids.slice(1)) }];
   if (verb === "cut-one-way") return [{ type: "cut", links: [{ from: ids[0]!, to: ids[1]! }] }];
   if (verb === "slow-disk")
     return [{ type: "disk", process: ids[0]!, quality: { ...disk, fsyncMin: SECOND, fsyncMax: SECOND } }];

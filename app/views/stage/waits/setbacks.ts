@@ -1,8 +1,17 @@
 /** Says why a lock client has given up, has lost the lock, or is no longer queued. */
-import { clientName, isDown, type LabClientView, type LabView, type Micros, SECOND } from "../../../../engine/index.ts";
+import {
+  clientName,
+  type HoldEnding,
+  isDown,
+  type LabClientView,
+  type LabView,
+  SETBACK_SHOWN,
+} from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
+import { hasLapsed } from "../../../shared/view/lock-facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
+import { termsOf } from "../lock/terms.ts";
 
 export const SETBACK_MESSAGES = defineMessages({
   en: {
@@ -18,9 +27,11 @@ export const SETBACK_MESSAGES = defineMessages({
     },
     failedOn: (member: string, error: string) => `its request to ${member} failed with “${error}”`,
     unanswered: (member: string) => `${member} did not answer its request`,
-    lapsed: (who: string) => `${who}’s lease has expired, so it is no longer queued.`,
+    lapsed: (who: string, lease: string) => `${who}’s ${lease} has expired, so it is no longer queued.`,
+    ended: (who: string, lease: string) => `${who}’s ${lease} has ended, so it is no longer queued.`,
+    removed: (who: string, entry: string) => `${who}’s ${entry} was deleted, so it is no longer queued.`,
     notQueued: ["No longer queued", "Not queued"],
-    deadWaiter: (who: string) => `${who} has crashed, but its key is still queued.`,
+    deadWaiter: (who: string, entry: string) => `${who} has crashed, but its ${entry} is still queued.`,
   },
   zh: {
     gaveUp: (who, cause) => `${who} 放弃了：${cause}。`,
@@ -35,14 +46,13 @@ export const SETBACK_MESSAGES = defineMessages({
     },
     failedOn: (member, error) => `它发给 ${member} 的请求失败了（${error}）`,
     unanswered: (member) => `${member} 没有答复它的请求`,
-    lapsed: (who) => `${who} 的租约已到期，所以它已不在队列中。`,
+    lapsed: (who, lease) => `${who} 的${lease}已到期，所以它已不在队列中。`,
+    ended: (who, lease) => `${who} 的${lease}已结束，所以它已不在队列中。`,
+    removed: (who, entry) => `${who} 的${entry}已被删除，所以它已不在队列中。`,
     notQueued: ["已不在队列中", "已出队"],
-    deadWaiter: (who) => `${who} 已宕机，但它的键仍在队列中。`,
+    deadWaiter: (who, entry) => `${who} 已宕机，但它的${entry}仍在队列中。`,
   },
 });
-
-/** In an endless queue a client is back within a second, and the reason must stay long enough to be read. */
-const SHOWN: Micros = 4 * SECOND;
 
 export interface Reason {
   readonly sentence: string;
@@ -52,18 +62,13 @@ export interface Reason {
 
 type Cause = keyof typeof SETBACK_MESSAGES.en.causes;
 
-/** Whether the client has given up a moment ago, or has stayed like that. */
-export function hasFreshSetback({ at }: Mirror, { setback, state, liveness, believes }: LabClientView): boolean {
-  return setback !== undefined && !isDown(liveness) && (state === "gave-up" || (at < setback.at + SHOWN && !believes));
-}
-
 export function setbackOf(view: Mirror, client: LabClientView, lang: Lang): Reason | null {
   const { id, setback } = client;
   const { lab, etcd } = view;
-  if (lab === null || etcd === null || setback === undefined || !hasFreshSetback(view, client)) return null;
+  if (lab === null || etcd === null || setback === undefined || isDown(client.liveness)) return null;
   const messages = SETBACK_MESSAGES[lang];
   const request = [...etcd.requests.values()].findLast((one) => one.client === id && one.sentAt < setback.at);
-  const cause = causeOf(view, lab, client, setback.at) ?? "failed";
+  const cause = causeOf(view, lab, client) ?? "failed";
   const [general = "", ...short] = messages.causes[cause];
   const isUnanswered = request !== undefined && (request.outcome === "unknown" || request.isCancelled === true);
   const failure = request?.error
@@ -77,52 +82,48 @@ export function setbackOf(view: Mirror, client: LabClientView, lang: Lang): Reas
 }
 
 /** What the client itself has noticed comes first, because that is why it stopped. */
-export function causeOf({ etcd }: Mirror, lab: LabView, { id, setback }: LabClientView, at: Micros): Cause | null {
-  if (setback?.wasLate) return "late";
-  const believed = lab.believed.findLast(({ client, from }) => client === id && from <= at)?.from ?? 0;
-  const write = lab.resource?.writes.findLast((one) => one.client === id && one.at <= at && one.at >= believed);
-  if (setback?.wasWorking && write?.fate === "refused") return "refused";
-  const hold = lab.held.findLast(({ client, from }) => client === id && from <= at);
-  if (setback?.wasWorking && hold !== undefined && (hold.to ?? Infinity) <= at)
-    return hold.ending === "expired" ? "expired" : "taken";
-  const lease = [...(etcd?.leases.values() ?? [])].findLast((one) => one.grantedTo === id && one.renewedAt <= at);
+export function causeOf({ etcd }: Mirror, lab: LabView, { id, setback, askedAt = 0 }: LabClientView): Cause | null {
+  const { at = 0, wasLate, wasWorking, ending } = setback ?? {};
+  if (wasLate) return "late";
+  const write = lab.resource?.writes.findLast((one) => one.client === id && one.at <= at && one.at >= askedAt);
+  if (wasWorking && write?.fate === "refused") return "refused";
+  if (ending === "expired") return "expired";
+  if (wasWorking && ending !== undefined) return "taken";
+  // A lease may expire before any key is attached to it.
+  const lease = [...(etcd?.leases.values() ?? [])].findLast((one) => one.grantedTo === id && one.grantedAt >= askedAt);
   return lease?.state === "expired" && (lease.endedAt ?? Infinity) <= at ? "expired" : null;
 }
 
-/** A waiter whose key has gone may not hear of that for a long time. */
-export function lapseOf(
-  { lab, etcd }: Mirror,
-  { id, state, identity, liveness }: LabClientView,
-  lang: Lang,
-): Reason | null {
-  if (lab === null || state !== "waiting" || isDown(liveness) || !identity?.startsWith(`${lab.lock}/`)) return null;
-  const [put, gone] = etcd?.keys.get(identity)?.changes.slice(-2) ?? [];
-  // An ended lease leaves the view after a while, and nothing but its expiry deletes the key of a waiter.
-  const lease = etcd?.leases.get(put?.lease ?? "");
-  if (gone?.type !== "delete" || lease?.state === "revoked") return null;
-  return { sentence: SETBACK_MESSAGES[lang].lapsed(clientName(id)), short: SETBACK_MESSAGES[lang].notQueued };
+/** A waiter whose key or znode has gone may not hear of that for a long time. */
+export function lapseOf({ lab }: Mirror, client: LabClientView, lang: Lang): Reason | null {
+  if (lab === null || !hasLapsed(lab, client)) return null;
+  const { lapsed, ended, removed, notQueued } = SETBACK_MESSAGES[lang];
+  const { entry, lease } = termsOf(lab, lang);
+  const who = clientName(client.id);
+  const sentences: Partial<Record<HoldEnding, string>> = { expired: lapsed(who, lease), revoked: ended(who, lease) };
+  return { sentence: (client.loss && sentences[client.loss.ending]) ?? removed(who, entry), short: notQueued };
 }
 
-/** The latest setback that is still news. */
+/** The latest setback, while it is news. An earlier one does not return in its place. */
 export function setbackNews(
   view: Mirror,
   lang: Lang,
   reasonOf: (...args: Parameters<typeof setbackOf>) => { readonly sentence?: string | undefined } | null = setbackOf,
-): string | null {
-  const { lab, at } = view;
-  if (lab === null) return null;
-  const [latest] = lab.clients
-    .filter(({ setback }) => setback !== undefined && at < setback.at + SHOWN)
-    .toSorted((a, b) => (b.setback?.at ?? 0) - (a.setback?.at ?? 0));
-  return (latest && reasonOf(view, latest, lang)?.sentence) ?? null;
+): { readonly client: LabClientView; readonly sentence: string } | null {
+  const { clients = [], setbackAt = -Infinity } = view.lab ?? {};
+  const client = clients.find(({ setback }) => setback?.at === setbackAt);
+  const sentence = client && view.at < setbackAt + SETBACK_SHOWN ? reasonOf(view, client, lang)?.sentence : undefined;
+  return client && sentence ? { client, sentence } : null;
 }
 
 /** Says where the queue and its waiters disagree. */
 export function queueNews(view: Mirror, lang: Lang): string | null {
-  const { lab, etcd } = view;
-  if (lab === null || etcd === null) return null;
+  const { lab } = view;
+  if (lab === null) return null;
   const lapse = lab.clients.map((client) => lapseOf(view, client, lang)).find(Boolean);
   const waiting = lab.goal === "lock" || lab.goal === "lead" ? lab.queue.slice(1) : [];
   const dead = lab.clients.find(({ id, liveness }) => isDown(liveness) && waiting.some(({ client }) => client === id));
-  return lapse?.sentence ?? (dead ? SETBACK_MESSAGES[lang].deadWaiter(clientName(dead.id)) : null);
+  return (
+    lapse?.sentence ?? (dead ? SETBACK_MESSAGES[lang].deadWaiter(clientName(dead.id), termsOf(lab, lang).entry) : null)
+  );
 }

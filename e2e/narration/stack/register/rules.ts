@@ -28,6 +28,28 @@ function fewestToWin(conf: ConfState, granted: readonly string[], rest = votersO
   return 1 + Math.min(...rest.map((id, i) => fewestToWin(conf, [...granted, id], rest.slice(i + 1))));
 }
 
+/** Whether a voter's yes is on its way to a candidate, or could still be given and arrive. */
+function mayVote(truth: RegisterTruth, candidate: string, id: string, term: number): boolean {
+  const since = truth.traced.findLast(
+    ({ process, event }) => process === candidate && event.type === "role-changed",
+  )?.at;
+  const answer = truth.traced.findLast(
+    ({ process, event, at }) =>
+      process === id &&
+      at >= (since ?? 0) &&
+      "askedTerm" in event &&
+      event.askedTerm === term &&
+      event.candidate === candidate,
+  )?.event.type;
+  if (id === candidate || truth.isCut(id, candidate)) return id === candidate;
+  if (answer !== undefined) return answer === "vote-cast";
+  const voter = truth.running.find((one) => one.id === id);
+  const [own, theirs] = [id, candidate].map((one) => truth.member(one)?.log.at(-1));
+  const isNewer = own && theirs && (own.term - theirs.term || own.index - theirs.index) > 0;
+  const isFree = !isNewer && !!voter && (voter.term < term || (voter.term === term && voter.vote === null));
+  return !!voter && !truth.isCut(candidate, id) && (isFree || truth.hasBrokenRule);
+}
+
 function needs(facts: Known, id: string, count: string, pre: string, term: string): boolean {
   if (!inRole(facts, `${pre}candidate`).includes(id)) return false;
   const member = facts.truth.member(id)!;
@@ -35,6 +57,7 @@ function needs(facts: Known, id: string, count: string, pre: string, term: strin
   return (
     facts.truth.running.some((one) => facts.truth.reachesQuorum(one.id)) &&
     member.term + (pre ? 1 : 0) === Number(term) &&
+    isMajority(member.conf, (voter) => granted.includes(voter) || mayVote(facts.truth, id, voter, Number(term))) &&
     fewestToWin(member.conf, granted) === (count === "one" ? 1 : Number(count))
   );
 }
@@ -49,7 +72,8 @@ function isUncommitted({ truth }: Known, name: string, count: string, all: strin
     };
     const isReplaced = truth.committed[entry.index] !== undefined;
     return (
-      nameOf(entry) === name &&
+      name ===
+        (entry.request?.startsWith("past/") ? `Entry ${entry.index} of term ${entry.term}` : `“${nameOf(entry)}”`) &&
       !truth.isCommitted(entry) &&
       isReplaced === (never !== "") &&
       truth.confs.map(votersOf).some(isCounted)
@@ -93,8 +117,9 @@ export const HEADLINE_RULES: Rules = [
   ],
   [/(n\d) needs (one|[2-9]) more (pre-)?votes? to (?:lead|run for) term (\d+)/, needs],
   [
-    /(n\d) has too few votes to lead term (\d+)/,
-    (facts, id, term) => inRole(facts, "candidate").includes(id) && facts.truth.member(id)?.term === Number(term),
+    /(n\d) has too few (pre-)?votes to (?:lead|run for) term (\d+)/,
+    (facts, id, pre, term) =>
+      inRole(facts, `${pre}candidate`).includes(id) && facts.truth.member(id)?.term === Number(term) - (pre ? 1 : 0),
   ],
   [/No leader/, ({ truth }) => truth.newestLeader === undefined],
   [/Election timers are running/, (facts) => facts.truth.running.length > 0 && inRole(facts, "candidate").length === 0],
@@ -135,7 +160,7 @@ export const HEADLINE_RULES: Rules = [
     ({ truth }, count) => truth.confs.some((conf) => conf.learners.length + conf.learnersNext.length === Number(count)),
   ],
   [
-    /“(.+)” is on (\d) of (\d), and (?:is not known to be committed|will (never) commit: another entry is committed at its index)/,
+    /(.+) is on (\d) of (\d), and (?:is not known to be committed|will (never) commit: another entry is committed at its index)/,
     isUncommitted,
   ],
 ];
@@ -208,7 +233,8 @@ const STATUSES: readonly (readonly [string, (request: Request, part: string) => 
   ["connecting…", ({ outcome, sent }) => outcome === "pending" && !sent],
   ["waiting for (n\\d)", ({ outcome, sentTo }, id) => outcome === "pending" && sentTo === id],
   ["OK", ({ outcome, value }) => outcome === "done" && value !== null],
-  ["got (.+)", ({ outcome, got }, value) => outcome === "done" && (got ?? "nothing") === value],
+  ["got (.+)", ({ outcome, got }, value) => outcome === "done" && got === value],
+  ["x is not set", ({ outcome, got }) => outcome === "done" && got === null],
   ["refused", ({ outcome, response }) => outcome === "refused" && response?.body.type === "refused"],
   ["could not be sent", ({ outcome, sent }) => outcome !== "pending" && !sent],
   ["no answer: outcome unknown", ({ outcome, value }) => outcome === "unknown" && value !== null],

@@ -1,8 +1,10 @@
 /** The facts about a replicated register. They come from the trace and the members' memory, and never from a fold. */
-import type { ConfState, EntryId, Message } from "../../../../engine/raft/types.ts";
+import type { Reason } from "../../../../engine/raft/events.ts";
+import type { ConfState } from "../../../../engine/raft/types.ts";
 import type { EntryShown } from "../../../../engine/replica/events.ts";
-import type { RegisterMessage, Response } from "../../../../engine/replica/protocol.ts";
 import type { TraceEvent } from "../../../../engine/sim/events.ts";
+import { timingOf } from "../../../../engine/systems/contract/config.ts";
+import type { Sent } from "../raft-record.ts";
 import { type TrueMember, Truth } from "../truth.ts";
 
 export interface Peer extends TrueMember {
@@ -12,15 +14,6 @@ export interface Peer extends TrueMember {
     readonly next: number;
     readonly state: string;
   }[];
-}
-
-export interface Sent {
-  readonly from: string;
-  readonly to: string;
-  readonly at: number;
-  readonly body: Message | RegisterMessage | Response;
-  releasedAt?: number;
-  deliveredAt?: number;
 }
 
 export interface Request {
@@ -40,6 +33,19 @@ export interface Request {
   readonly rounds: Set<string>;
 }
 
+/** A voter's answer to a candidate. */
+export interface TrueAnswer {
+  readonly voter: string;
+  readonly candidate: string;
+  readonly askedTerm: number;
+  readonly pre: boolean;
+  readonly type: string;
+  readonly why?: Reason;
+  /** For how long the voter had really not heard from its leader, and what had held it up in that time. */
+  readonly silence: number;
+  readonly stalls: readonly string[];
+}
+
 interface ReadsMemory {
   readonly reads: readonly (readonly [context: string, { readonly ticket: number }])[];
   readonly service: {
@@ -49,9 +55,6 @@ interface ReadsMemory {
 }
 
 export const nameOf = ({ changeLabel, label }: EntryShown): string => changeLabel ?? (label || "no-op");
-/** The leg of a message that was held gets another start, so that its token goes on from where it stopped. */
-export const leavesAt = ({ at, releasedAt }: Sent, start: number): boolean =>
-  releasedAt === undefined ? start === at : start <= releasedAt;
 export const lastIndexOf = ({ log, commit }: TrueMember): number => log.at(-1)?.index ?? commit;
 export const votersOf = ({ voters, votersOutgoing }: ConfState): string[] => [
   ...new Set([...voters, ...votersOutgoing]),
@@ -63,44 +66,39 @@ export const isMajority = ({ voters, votersOutgoing }: ConfState, counts: (id: s
 
 export class RegisterTruth extends Truth {
   declare members: readonly Peer[];
-  readonly sent = new Map<number, Sent>();
   readonly requests: Request[] = [];
-  /** Every entry that any log has had. */
-  readonly entries: EntryShown[] = [];
-  /** These lists are by log index. A log keeps its compacted entries, and outlasts a crash. */
-  readonly logs = new Map<string, (EntryShown | undefined)[]>();
-  readonly committed: (EntryShown | undefined)[] = [];
-  /** The first entry that each member's last truncation removed. */
-  readonly overwritten = new Map<string, EntryShown | undefined>();
+  readonly answers: TrueAnswer[] = [];
+  /** When each member's last pause and last fsync ended, by `id paused` and `id disk`. */
+  readonly #stalledUntil = new Map<string, number>();
+  /** Whether a rule of Raft has been switched off. */
+  hasBrokenRule = false;
   readonly values = new Map<string, string | null>();
-  readonly traced: TraceEvent[] = [];
 
   protected override add(traced: TraceEvent): void {
     const { event, process } = traced;
     super.add(traced);
-    this.#addLog(String(process), traced);
     this.#addRequest(String(process), traced);
+    this.#addAnswer(String(process), traced);
+    if (event.type === "settings") this.hasBrokenRule = event.settings.broken.length > 0;
     if (event.type === "panicked") this.crashed.add(String(process));
     if ("summary" in event) this.values.set(String(process), event.summary);
-    if (/^(?:role|read-index|conf)-/.test(event.type)) this.traced.push({ ...traced });
   }
 
-  #addLog(id: string, { event }: TraceEvent): void {
-    if (event.type === "wiped") this.logs.set(id, []);
-    if (event.type === "recovered" || event.type === "snapshot-restored")
-      this.logs.set(id, this.committed.slice(0, event.snapshot.index + 1));
-    const log = this.logs.get(id) ?? [];
-    if (event.type === "entries-truncated") this.overwritten.set(id, log.splice(event.from)[0]);
-    if (event.type === "commit-advanced") for (let i = 1; i <= event.to; i++) this.committed[i] ??= log[i];
-    if (event.type !== "recovered" && event.type !== "entries-shown") return;
-    for (const entry of event.entries) {
-      if (this.entry(entry) === undefined) this.entries.push(entry);
-      log[entry.index] = this.entry(entry);
-    }
-    this.logs.set(id, log);
+  get electionTimeout(): number {
+    const { tick, electionTicks } = timingOf(this.run.spec.config);
+    return tick * electionTicks;
   }
 
-  #addRequest(id: string, { event, at }: TraceEvent): void {
+  #addAnswer(voter: string, { event, at }: TraceEvent): void {
+    if (event.type === "resumed") this.#stalledUntil.set(`${voter} paused`, at);
+    if (event.type === "sync-began" && this.slowDisks.has(voter)) this.#stalledUntil.set(`${voter} disk`, event.endsAt);
+    if (event.type !== "vote-cast" && event.type !== "vote-refused" && event.type !== "vote-ignored") return;
+    const heardAt = event.type === "vote-ignored" ? (this.heardAt.get(`${event.why.leader} ${voter}`) ?? 0) : at;
+    const stalls = ["paused", "disk"].filter((by) => (this.#stalledUntil.get(`${voter} ${by}`) ?? -1) > heardAt);
+    this.answers.push({ ...event, voter, silence: at - heardAt, stalls });
+  }
+
+  #addRequest(id: string, { event }: TraceEvent): void {
     const amend = (client: string, number: unknown, change: Partial<Request>): object =>
       Object.assign(this.requests.findLast((one) => one.client === client && one.number === number) ?? {}, change);
     if (event.type === "write-asked" || event.type === "read-asked") {
@@ -122,14 +120,11 @@ export class RegisterTruth extends Truth {
     if (event.type === "crashed")
       for (const one of this.requests) if (one.client === id && one.outcome === "pending") one.outcome = "unknown";
     if (event.type === "request-sent") amend(id, event.request, { sentTo: event.member });
-    if (event.type === "released") Object.assign(this.sent.get(event.message) ?? {}, { releasedAt: at });
-    if (event.type === "delivered") Object.assign(this.sent.get(event.message) ?? {}, { deliveredAt: at });
-    if (event.type !== "sent" || (event.segment !== null && event.segment.part !== "data")) return;
-    const body = (event.segment?.data ?? event.body) as Sent["body"];
-    const sent = { from: id, to: event.to, at, body };
-    this.sent.set(event.message, sent);
+    const sent = event.type === "sent" ? this.sent.get(event.message) : undefined;
+    if (sent === undefined) return;
+    const { body } = sent;
     if (body.type === "request") amend(id, body.request, { sent });
-    else if ("request" in body) amend(event.to, body.request, { response: sent });
+    else if ("request" in body) amend(sent.to, body.request, { response: sent });
   }
 
   protected override onMemory(memory: unknown): void {
@@ -167,17 +162,5 @@ export class RegisterTruth extends Truth {
   /** The leader with the highest term, whether or not it has a quorum. */
   get newestLeader(): Peer | undefined {
     return this.members.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
-  }
-
-  entry({ index, term }: EntryId): EntryShown | undefined {
-    return this.entries.find((one) => one.index === index && one.term === term);
-  }
-
-  isCommitted(entry: EntryId | undefined): boolean {
-    return entry !== undefined && this.committed[entry.index]?.term === entry.term;
-  }
-
-  messages(test: (sent: Sent) => boolean): Sent[] {
-    return [...this.sent.values()].filter(test);
   }
 }

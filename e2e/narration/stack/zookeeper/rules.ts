@@ -1,19 +1,24 @@
-/** The sentences and steps of ZooKeeper's picture. */
-import { CLUSTER_RULES } from "../cluster-rules.ts";
-import { LOCK_RULES } from "../lock-rules.ts";
+/** The sentences of ZooKeeper's picture. */
+import { SECOND } from "../../../../engine/index.ts";
+import { CLUSTER_RULES, isJustElected } from "../cluster-rules.ts";
+import { hasLapsed, LOCK_RULES } from "../lock-rules.ts";
 import { type Facts, isTrue, type Rule } from "../rule.ts";
-import { ZooKeeperTruth } from "./truth.ts";
+import type { ZooKeeperTruth } from "./truth.ts";
 
 type Known = Facts<ZooKeeperTruth>;
 
 const isFirst = ({ queue }: Known, who: string): boolean => queue[0]?.owner === who;
 const isLeaderless = ({ truth }: Known): boolean => truth.leader === undefined;
-const leads = ({ truth: { leader } }: Known, id: string): boolean => leader?.id === id && leader.term > 1;
+const leads = (facts: Known, id: string): boolean => facts.truth.leader?.id === id && isJustElected(facts);
 const hasStopped = ({ truth }: Known, who: string): boolean =>
   truth.stoppedOffline.has(who) && !truth.believers.has(who);
-const hasRunOut = ({ truth }: Known, who: string): boolean => truth.ranOut.has(who);
-const hasOwned = ({ truth }: Known, who: string, isGone: boolean): boolean =>
-  [...truth.znodes.values()].some(({ owner, isDeleted }) => owner === who && isDeleted === isGone);
+
+/** The clients whose expiry a leader has proposed, and which is not applied yet or was only a moment ago. */
+function expiring({ truth }: Known): (string | undefined)[] {
+  const isOpen = (index: number): boolean => truth.isRecent(truth.effects.get(index)?.at ?? truth.at, SECOND);
+  const entries = truth.entries.filter(({ label, index }) => label.startsWith("expire ") && isOpen(index));
+  return entries.map((entry) => truth.clientOf(entry));
+}
 
 /** It is true whenever this sentence of etcd's picture would be. */
 const like =
@@ -35,8 +40,12 @@ export const ZOOKEEPER_RULES: readonly Rule<ZooKeeperTruth>[] = [
   [/(n\d) is the new leader/, leads],
   [/It has every committed znode, and restarts the sessions’ timers/, like("The new leader has every committed key")],
   [/(\w)’s znode is still first/, isFirst],
-  [/(\w)’s session has expired/, hasRunOut],
-  [/Its znode is deleted once a majority has that in the log/, ({ truth }) => truth.ranOut.size > 0],
+  [/(\w)’s session has expired/, (facts, who) => expiring(facts).includes(who)],
+  [
+    /(\w)’s session has expired, so it is no longer queued/,
+    (facts, who) => hasLapsed(facts, who) && facts.truth.hasExpired(who),
+  ],
+  [/Its znode is deleted once a majority has that in the log/, (facts) => expiring(facts).length > 0],
   [/(\w)’s old znode blocks the lock/, like("$’s orphaned key blocks the lock")],
   [
     /(\w) has crashed, but its znode blocks the lock/,
@@ -45,23 +54,9 @@ export const ZOOKEEPER_RULES: readonly Rule<ZooKeeperTruth>[] = [
   [/It stays until its session ends/, ({ queue }) => queue.length > 0],
   [
     /An earlier holder’s session ended, and it did not notice/,
-    (facts) => [...facts.truth.believers].some((who) => hasRunOut(facts, who)),
+    ({ truth }) => [...truth.believers].some((who) => truth.hasExpired(who)),
   ],
-
-  // The steps of its own that are done.
-  [/a majority elects (n\d)/, leads],
-  [
-    /clients reconnect/,
-    ({ truth }) =>
-      [...truth.states.keys()].every(
-        (who) => truth.connectedAt.has(who) || truth.paused.has(who) || truth.crashed.has(who),
-      ),
-  ],
-  [/the leader expires (\w)’s session/, hasRunOut],
-  [/(\w)’s znode gets the next number/, (facts, who) => hasOwned(facts, who, false)],
-  [/(\w)’s znode is deleted/, (facts, who) => hasOwned(facts, who, true)],
-  [/(\w)’s watch fires/, ({ truth }, who) => truth.firedAt.has(who)],
-  [/(\d+) watches fire/, ({ truth }, count) => truth.watched.size >= Number(count) && truth.firedAt.size > 0],
+  [/(\w) has crashed, but its znode is still queued/, like("$ has crashed, but its key is still queued")],
   ...CLUSTER_RULES,
   ...LOCK_RULES,
 ];

@@ -200,6 +200,7 @@ function newLease(id: string, ttl: number, at: Micros): LeaseView {
     id,
     ttl,
     grantedTo: null,
+    grantedAt: at,
     expiresAt: null,
     renewedAt: at,
     by: "grant",

@@ -17,27 +17,39 @@ import { NO_PRIMACY, type Primacy, primacyAfter } from "../primary.ts";
 import { type RedisView, type RedisWrite, type SentinelView, type Takeover } from "../view.ts";
 import { commandText, meaningOf } from "./command-name.ts";
 import { type Change, Histories, type HistoriesState, NO_HISTORIES } from "./histories.ts";
+import { NO_WAITS, Waits, type WaitsState } from "./waits.ts";
+
+/** When a connection last carried a command that may set the key. A paused server runs it after its chain has gone. */
+interface Take {
+  readonly id: string;
+  readonly sentAt: Micros;
+}
 
 interface State extends SharedState {
   readonly histories: HistoriesState;
+  readonly waits: WaitsState;
   readonly primacy: Primacy;
   readonly takeovers: readonly Takeover[];
   readonly monitors: readonly SentinelView[];
   readonly clocks: readonly ClockView[];
   readonly following: readonly (readonly [ProcessId, ProcessId | null])[];
+  readonly takes: readonly Take[];
 }
 
 const START: State = {
   ...NO_SHARED_STATE,
   histories: NO_HISTORIES,
+  waits: NO_WAITS,
   primacy: NO_PRIMACY,
   takeovers: [],
   monitors: [],
   clocks: [],
   following: [],
+  takes: [],
 };
 
 const TAKEOVERS_KEPT = 4;
+const TAKES_KEPT = 256;
 
 const LIVENESS: Readonly<Record<string, ProcessLiveness>> = {
   booted: "running",
@@ -50,11 +62,13 @@ const LIVENESS: Readonly<Record<string, ProcessLiveness>> = {
 export class RedisFold extends StackFold<RedisView> {
   readonly #sentinel: Pick<SentinelView, "id" | "waits">;
   readonly #histories: Histories;
+  readonly #waits: Waits;
   readonly #takeovers: TrackedMap<number, Takeover>;
   readonly #monitors: TrackedMap<ProcessId, SentinelView>;
   readonly #clocks: TrackedMap<ProcessId, ClockView>;
   /** The primary of each replica. A former one may still send on a connection that the replica has closed. */
   readonly #following: Map<ProcessId, ProcessId | null>;
+  readonly #takes: TrackedMap<string, Take>;
   #primacy: Primacy;
   /** A server reports its changes and its offset just before their cause, in the same round. */
   #changes: Change[] = [];
@@ -65,28 +79,34 @@ export class RedisFold extends StackFold<RedisView> {
     super(state);
     this.#sentinel = sentinel;
     this.#histories = new Histories(state.histories);
+    this.#waits = new Waits(state.waits, this.chains);
     this.#primacy = state.primacy;
     this.#takeovers = new TrackedMap(state.takeovers);
     this.#monitors = new TrackedMap(state.monitors);
     this.#clocks = new TrackedMap(state.clocks);
     this.#following = new Map(state.following);
+    this.#takes = new TrackedMap(state.takes);
   }
 
   override state(): State {
     return {
       ...super.state(),
       histories: this.#histories.state(),
+      waits: this.#waits.state(),
       primacy: this.#primacy,
       takeovers: this.#takeovers.all(),
       monitors: this.#monitors.all(),
       clocks: this.#clocks.all(),
       following: [...this.#following],
+      takes: this.#takes.all(),
     };
   }
 
   protected tables(): Tables {
     return {
       histories: this.#histories.kept,
+      streams: this.#histories.streams,
+      waits: this.#waits.kept,
       takeovers: this.#takeovers,
       monitors: this.#monitors,
       clocks: this.#clocks,
@@ -98,6 +118,8 @@ export class RedisFold extends StackFold<RedisView> {
     switch (event.type) {
       case "sent":
         return this.#onSend({ at, from: process, sent: event });
+      case "delivered":
+        return this.#waits.onDeliver(at, event.message);
       case "clock": {
         const reading = readingOf(this.#clocks.get(process), at) + event.jumpUs;
         return this.#clocks.put({ id: process, at, reading, driftPpm: event.driftPpm });
@@ -133,14 +155,16 @@ export class RedisFold extends StackFold<RedisView> {
     const { id } = this.#sentinel;
     const known = this.#monitors.get(id);
     const liveness = LIVENESS[event.type];
-    // A sentinel that restarts knows only its configuration.
+    // A sentinel that restarts knows only its configuration file, and reports the failover that it finds there.
     if (liveness !== undefined)
       this.#monitors.put({
         ...this.#sentinel,
         liveness,
         primary: event.type === "booted" ? null : (known?.primary ?? null),
       });
+    if (event.type === "sentinel-loaded" && known) this.#monitors.put({ ...known, primary: event.primary });
     if (event.type === "sentinel-switch" && known) this.#monitors.put({ ...known, primary: event.to });
+    if (event.type === "sentinel-switch") return this.#choosePrimary(at, id, event);
     if (event.type !== "sent" || event.segment?.part !== "data") return;
     const message = event.segment.data as ClientCommand | RedisServerMessage;
     if (message.type !== "cmd" || message.args[1] !== "NO") return;
@@ -162,7 +186,7 @@ export class RedisFold extends StackFold<RedisView> {
       at,
       from,
       to,
-      isPromotion: why === "replicaof",
+      isPromotion: why === "replicaof" || event.type === "sentinel-switch",
       before,
       beforeRestart,
       after: this.#histories.lastOn(to),
@@ -186,8 +210,9 @@ export class RedisFold extends StackFold<RedisView> {
       case "resource-write":
         return this.chains.update(sending, message);
       case "cmd":
-        return this.#onAsk(sending, `${connection}#${message.n}`, message.args);
+        return this.#onAsk(sending, connection, message);
       case "reply": {
+        this.#waits.onReply(sending, `${connection}#${message.n}`, message.reply);
         const chain = this.chains.all.find(
           ({ cause }) => cause.is === "command" && cause.call === `${connection}#${message.n}`,
         );
@@ -206,9 +231,13 @@ export class RedisFold extends StackFold<RedisView> {
     }
   }
 
-  #onAsk(sending: Sending, call: string, args: readonly string[]): void {
+  #onAsk(sending: Sending, connection: string, { n, args }: ClientCommand): void {
     const { at, from, sent } = sending;
+    const call = `${connection}#${n}`;
     const { name, intent } = meaningOf(args);
+    if (name === "WAIT") return this.#waits.onAsk(sending, call);
+    if (intent === "take") this.#takes.putLast({ id: connection, sentAt: at });
+    this.#takes.limit(TAKES_KEPT);
     // Polls and renewals would push every other chain out, so a client keeps only its latest.
     for (const chain of this.chains.all) {
       const { cause, subject, applied, isTakenUp } = chain;
@@ -234,15 +263,24 @@ export class RedisFold extends StackFold<RedisView> {
         !isTakenUp && cause.is === "command" && cause.name === name && cause.call.startsWith(`${connection}#`),
     );
     const chain = asked && this.chains.amend(asked, { isTakenUp: true });
-    if (change === undefined) return;
+    if (change === undefined) return chain && this.#withoutPlace(chain);
+    const { sentAt = at } = this.#takes.get(connection) ?? {};
     const command = { client: clientOf(connection), name, text: commandText(args) };
-    const write = this.#histories.append(at, server, change, command, this.#offset);
+    const write = this.#histories.append(at, server, change, command, this.#offset, sentAt);
     if (chain !== undefined) this.#attach(chain, write);
+  }
+
+  /** A command that has changed nothing no longer heads for a write, even while a slow disk holds its answer back. */
+  #withoutPlace({ id }: OpenChain): void {
+    const leg = this.tracker.kept.get(id);
+    if (leg?.cause?.is !== "command" || leg.cause.headsFor === undefined) return;
+    const { headsFor: _place, ...cause } = leg.cause;
+    this.tracker.kept.put({ ...leg, cause });
   }
 
   #onExpiry(at: Micros, server: ProcessId, change: Change): void {
     const chain = this.chains.open({ cause: { is: "expiry", lease: change.key }, startedAt: at, subject: server });
-    this.#attach(chain, this.#histories.append(at, server, change, null, null));
+    this.#attach(chain, this.#histories.append(at, server, change, null, null, at));
   }
 
   #attach(asked: OpenChain, { id, stream, index, at, server, effect }: RedisWrite): void {

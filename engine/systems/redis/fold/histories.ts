@@ -3,7 +3,7 @@ import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { PrimaryMessage } from "../core/protocol.ts";
-import type { HistoryView, RedisWrite } from "../view.ts";
+import type { HistoryView, RedisWrite, StreamView } from "../view.ts";
 
 /** A write, and the replication offset after it. That is null while no replica follows the stream. */
 type Streamed = readonly [write: RedisWrite, offset: number | null];
@@ -23,11 +23,11 @@ interface Server {
 
 export interface HistoriesState {
   readonly servers: readonly (readonly [ProcessId, Server])[];
-  readonly streams: number;
+  readonly streams: readonly StreamView[];
   readonly lastIndex: number;
 }
 
-export const NO_HISTORIES: HistoriesState = { servers: [], streams: 0, lastIndex: 0 };
+export const NO_HISTORIES: HistoriesState = { servers: [], streams: [], lastIndex: 0 };
 
 /** A change to a key. A null value deletes it. */
 export interface Change {
@@ -37,21 +37,22 @@ export interface Change {
 
 const EMPTY: Server = { stream: null, writes: [], coming: [], snapshot: [], beforeStart: null, startIndex: 0 };
 const WRITES_KEPT = 24;
+const STREAMS_KEPT = 64;
 
 export class Histories {
   readonly kept = new TrackedMap<ProcessId, HistoryView>();
+  readonly streams: TrackedMap<number, StreamView>;
   readonly #servers = new Map<ProcessId, Server>();
-  #streams: number;
   #lastIndex: number;
 
   constructor({ servers, streams, lastIndex }: HistoriesState) {
     for (const [id, server] of servers) this.#set(id, server);
-    this.#streams = streams;
+    this.streams = new TrackedMap(streams);
     this.#lastIndex = lastIndex;
   }
 
   state(): HistoriesState {
-    return { servers: [...this.#servers], streams: this.#streams, lastIndex: this.#lastIndex };
+    return { servers: [...this.#servers], streams: this.streams.all(), lastIndex: this.#lastIndex };
   }
 
   lastOn(id: ProcessId): RedisWrite | null {
@@ -83,8 +84,12 @@ export class Histories {
   }
 
   onRole(id: ProcessId, isPrimary: boolean): void {
-    if (isPrimary) this.#streams += 1;
-    this.#set(id, { stream: isPrimary ? this.#streams : null, coming: [] });
+    const stream = isPrimary ? (this.streams.all().at(-1)?.id ?? 0) + 1 : null;
+    this.#set(id, { stream, coming: [] });
+    if (stream === null) return;
+    const last = this.lastOn(id);
+    this.streams.put({ id: stream, after: last && { stream: last.stream, index: last.index } });
+    this.streams.limit(STREAMS_KEPT);
   }
 
   append(
@@ -93,6 +98,7 @@ export class Histories {
     { key, value }: Change,
     command: RedisWrite["command"],
     offset: number | null,
+    sentAt: Micros,
   ): RedisWrite {
     const { stream, writes } = this.#get(server);
     const [last] = writes.findLast(([write]) => write.key === key) ?? [];
@@ -110,6 +116,7 @@ export class Histories {
       key,
       value: value ?? last?.value ?? "",
       owner: (effect === "set" ? command?.client : last?.owner) ?? null,
+      askedAt: effect === "set" ? sentAt : (last?.askedAt ?? sentAt),
     };
     this.#lastIndex = index;
     this.#set(server, { writes: [...writes.slice(1 - WRITES_KEPT), [write, offset]] });

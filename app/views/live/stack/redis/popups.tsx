@@ -3,7 +3,7 @@ import { SECOND } from "../../../../../engine/index.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { protectedResource } from "../../../stage/stack/picture/resource.ts";
-import { allWrites, redisOf, writesOn } from "../../../stage/stack/redis/facts.ts";
+import { allWrites, redisOf, replicasAwaited, writesOn } from "../../../stage/stack/redis/facts.ts";
 import { cellContent } from "../../../stage/stack/redis/lanes.ts";
 import { REDIS_MESSAGES } from "../../../stage/stack/redis/messages.ts";
 import { deadlineIn } from "../../../stage/stack/redis/store.ts";
@@ -21,6 +21,8 @@ const MESSAGES = defineMessages({
       "The key’s value is a deadline. A waiter takes over once its own clock is past it. Both are shown in seconds since the clients started.",
     wire: "A wire is a client’s connection. Only a primary takes writes, so after an error the client tries the next server.",
     leader: "The primary runs each command, and answers without waiting for a replica.",
+    leaderWithWait:
+      "The primary runs each command, and answers at once. WAIT then blocks until enough replicas have the key.",
     dashed: "A dashed write is on one server only. A poll changes nothing, so it has no cell.",
     colour: "The writes change colour whenever a server starts to act as the primary.",
     leads: "The lower band shows which server was the primary.",
@@ -35,6 +37,7 @@ const MESSAGES = defineMessages({
     timestamp: "键的值是一个截止时间。等待者自己的时钟超过它之后就会接手。两者都以客户端启动后的秒数显示。",
     wire: "连线是客户端的连接。只有主节点接受写入，所以出错后客户端会尝试下一台服务器。",
     leader: "主节点执行每条命令，不等副本就答复。",
+    leaderWithWait: "主节点执行每条命令并立即答复。随后 WAIT 会阻塞，直到足够多的副本收到键。",
     dashed: "虚线的写入只在一台服务器上。轮询不改变任何东西，所以没有格子。",
     colour: "每当一台服务器开始充当主节点，写入就换一种颜色。",
     leads: "下一条色带表示哪台服务器是主节点。",
@@ -65,7 +68,7 @@ export default function RedisPopups(props: PopupProps) {
     {
       title: messages.servers,
       lines: [
-        ["leader", messages.leader],
+        ["leader", replicasAwaited(view) > 0 ? messages.leaderWithWait : messages.leader],
         ["dashed", messages.dashed],
         ["colour", messages.colour],
         ["message", lines.message],

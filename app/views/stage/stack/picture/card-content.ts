@@ -4,6 +4,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type ClientRow, clientRows, hasLock, isObserver, watchesOrphan } from "../../lock/card-model.ts";
 import type { Belief } from "../../lock/model.ts";
+import { termsOf } from "../../lock/terms.ts";
 import type { ClientModel } from "../client-model.ts";
 import { lostMember } from "../connections.ts";
 import { doingText } from "../next-request.ts";
@@ -45,10 +46,10 @@ export function cardContents(
     const [, truth] = model.card.text;
     const { belief, isTrue } = model.card;
     const hasPadlock = hasLock(lab) && isTrue !== undefined;
-    const isIdle = (client.ended ?? client.state) === "not-started" && !isDown(client.liveness);
+    const isIdle = (client.shownState ?? client.state) === "not-started" && !isDown(client.liveness);
     const isJudged = hasPadlock && isAnybodyWrong;
     const stamp = (): CardContent["stamp"] => {
-      if (isJudged) return { isTrue, wordings: verdictOf(view, lab, client, isTrue, lang) };
+      if (isJudged) return { isTrue, wordings: model.denial ?? verdictOf(view, lab, client, isTrue, lang) };
       if (isTrue === false) return { isTrue, wordings: [truth, messages.no] };
       const { trouble } = model;
       // An observer claims nothing about itself, but what it sees can be wrong.
@@ -76,7 +77,9 @@ function shorterThan({ is }: Belief, lab: LabView, row: ClientRow, lang: Lang): 
   const messages = PICTURE_MESSAGES[lang];
   const { client, watches } = row;
   if (watches !== null && lab.goal === "lock" && client.state === "waiting" && !isDown(client.liveness))
-    return (watchesOrphan(lab, row) ? messages.waitsForOrphan : messages.waitsFor)(clientName(watches));
+    return watchesOrphan(lab, row)
+      ? messages.waitsForOrphan(clientName(watches), termsOf(lab, lang).entry)
+      : messages.waitsFor(clientName(watches));
   const short: Partial<Record<Belief["is"], Wordings>> = messages.shortSays;
   // Most short forms speak of a lock, so they do not suit an election or a registry.
   return (lab.goal === "lock" || is === "done" ? short[is] : undefined) ?? [];
@@ -94,12 +97,11 @@ function faultOf(view: Mirror, lanes: Lanes, { id, liveness }: LabClientView, la
 }
 
 /** Answers a client that says that it has the lock. */
-function verdictOf({ at }: Mirror, lab: LabView, { id }: LabClientView, isTrue: boolean, lang: Lang): Wordings {
+function verdictOf({ at }: Mirror, lab: LabView, { id, loss }: LabClientView, isTrue: boolean, lang: Lang): Wordings {
   const messages = PICTURE_MESSAGES[lang];
   if (isTrue) {
     const left = (lab.queue.find(({ client }) => client === id)?.expiresAt ?? at) - at;
     return [...(left > 0 ? [messages.yesFor(Math.max(1, Math.round(left / SECOND)))] : []), messages.yes];
   }
-  const { to = null, ending } = lab.held.findLast(({ client }) => client === id) ?? {};
-  return ending === "expired" && to !== null ? messages.expired(Math.floor((at - to) / SECOND)) : [messages.no];
+  return loss?.ending === "expired" ? messages.expired(Math.floor((at - loss.at) / SECOND)) : [messages.no];
 }

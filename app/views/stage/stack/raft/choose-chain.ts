@@ -1,9 +1,10 @@
 /** Chooses the one cause that the picture explains at a moment, where the servers keep a Raft log. */
-import { byChain, CANDIDACIES_KEPT, isDown, type Leg } from "../../../../../engine/index.ts";
+import { byChain, CANDIDACIES_KEPT, isDown, type Leg, type Micros } from "../../../../../engine/index.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
+import { votersIn } from "../../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { type Chain, currentStep, isPending, lastMove, LINGERS, ofKind } from "../chain.ts";
+import { type Chain, currentStep, isPending, lastMove, LINGERS, ofKind, quietSpan } from "../chain.ts";
 import { legsOf } from "../hops.ts";
 import { catchUpChain, electionChain } from "./chains.ts";
 
@@ -96,9 +97,9 @@ function lastCommand({ view, typed }: Causes): Chain | null {
 }
 
 function justEnded({ view, notable, writes }: Causes): Chain | null {
-  const [latest] = notable.toSorted((a, b) => lastMove(b.legs) - lastMove(a.legs));
+  const [latest] = notable.toSorted((a, b) => endOf(b, view) - endOf(a, view));
   if (latest === undefined || isBeforeLastAction(latest, view)) return null;
-  const endedAt = lastMove(latest.legs);
+  const endedAt = endOf(latest, view);
   // A trail that stayed beside a newer entry would seem to be about that one.
   const isOvertaken = writes.some(({ legs, entry }) => entry !== undefined && (legs[0]?.start ?? 0) > endedAt);
   return view.at < endedAt + LINGERS && !isOvertaken ? latest : null;
@@ -116,7 +117,16 @@ function isGoing(chain: Chain, { at }: Mirror): boolean {
 function isBeforeLastAction(chain: Chain, view: Mirror): boolean {
   const state = currentStep(chain)?.state;
   if (state === "failed") return lastMove(chain.legs) < lastActionAt(view);
-  return state === undefined && lastMove(chain.legs) <= lastActionAt(view);
+  return state === undefined && endOf(chain, view) <= lastActionAt(view);
+}
+
+/** A member that was paused, or has a slow disk, answers long after an election is over. That must not revive its steps. */
+function endOf(chain: Chain, view: Mirror): Micros {
+  const { kind, legs } = chain;
+  const acks = ofKind(legs, "ack").map((leg) => lastMove([leg]));
+  const committedAt = acks.sort((a, b) => a - b)[Math.floor(votersIn(view) / 2) - 1];
+  const isOver = kind === "election" && currentStep(chain) === undefined && committedAt !== undefined;
+  return Math.min(lastMove(legs), isOver ? committedAt + quietSpan(view) : Infinity);
 }
 
 /** A member that is cut off campaigns in vain, and a late pre-vote does not stop an election that has begun. */

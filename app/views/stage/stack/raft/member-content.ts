@@ -118,7 +118,8 @@ function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: L
   const { id, role, liveness, commit, lastIndex, durable, progress, term } = leader;
   if (role !== "leader" || isDown(liveness)) return null;
   const { counted } = PICTURE_MESSAGES[lang];
-  const halves = halvesOf(confOf(view));
+  // A stale leader has not heard of a later configuration.
+  const halves = halvesOf((view.status.leader !== id && leader.conf) || confOf(view));
   const voters = [...new Set(halves.flat())];
   const heardOf = (index: number, among: readonly ProcessId[] = voters): number =>
     among.filter((voter) => (voter === id ? durable : (progress?.[voter]?.match ?? 0)) >= index).length;

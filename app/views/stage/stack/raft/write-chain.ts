@@ -8,7 +8,9 @@ import {
   isApplied,
   isCommitted,
   isQuiet,
+  lastMove,
   ofKind,
+  quietSpan,
   type StepName,
   stepsOf,
   type StepState,
@@ -55,8 +57,16 @@ function stateOf(name: StepName, view: Mirror, { legs, entry, isInVain, isAwaite
   const tried = messages[name] ?? [];
   const isStopped = tried.length > 0 && tried.every((leg) => hasStopped(leg, view.at));
   if (!isStopped && !isQuiet(legs, view)) return "now";
+  if ((name === "copies" || name === "commits") && isAboutToResend(view, legs)) return "now";
   if (name !== "asks") return "stuck";
   const why = tried[0]?.stop?.why;
   const maySucceed = why === undefined ? isAwaited : why !== "lost";
   return maySucceed ? "stuck" : "failed";
+}
+
+/** A leader that has its quorum back learns from the next heartbeat's answers that its copies were lost. */
+function isAboutToResend(view: Mirror, legs: readonly Leg[]): boolean {
+  const { at, status, timing } = view;
+  const hasRegained = status.leader === ofKind(legs, "copy")[0]?.from && status.since >= lastMove(legs);
+  return hasRegained && at < status.since + 2 * timing.tick * timing.heartbeatTicks + quietSpan(view);
 }

@@ -28,10 +28,14 @@ import {
   commandOf,
   failoverObstacle,
   inheritance,
+  isConfirmed,
+  isInWait,
   lastTakeover,
   primaryFault,
+  replicasAwaited,
   serversAs,
   serversWith,
+  waitOf,
   writeOf,
 } from "./facts.ts";
 
@@ -46,7 +50,7 @@ export function redisChain(view: Mirror, isStepping: boolean): Chain | null {
   const takeover = lastTakeover(view);
   if (primaryFault(view) !== null) {
     const isUnderWay = promotion.some((leg) => !leg.stop && !hasArrived(leg, at));
-    return failoverObstacle(view) === null ? failoverChain(isUnderWay ? promotion : [], undefined) : null;
+    return failoverObstacle(view) === null ? failoverChain(view, isUnderWay ? promotion : [], undefined) : null;
   }
   // While two clients claim the lock, the headline gives the reason in place of the steps that led there.
   const since = Math.max(takeover?.at ?? 0, lab?.overlaps.findLast(({ to }) => to === null)?.from ?? 0);
@@ -54,7 +58,8 @@ export function redisChain(view: Mirror, isStepping: boolean): Chain | null {
   const isCurrent = (legs: readonly Leg[]): boolean => {
     const write = writeOf(view, legs);
     const { id, from, start, entry } = present(legs[0], "a chain has a leg");
-    if (write !== undefined) return write.at >= since && at < write.at + STUCK_STAYS + 2 * view.network.latencyMax;
+    const movedAt = waitedUntil(view, legs) ?? write?.at ?? 0;
+    if (write !== undefined) return write.at >= since && at < movedAt + STUCK_STAYS + 2 * view.network.latencyMax;
     const isAbandoned = all.some(([other]) => other?.kind === "ask" && other.from === from && other.id > id);
     return entry === undefined && start >= since && !isAbandoned;
   };
@@ -67,11 +72,32 @@ export function redisChain(view: Mirror, isStepping: boolean): Chain | null {
   if (latest === undefined) {
     const isFresh =
       takeover?.isPromotion && takeover.at === since && at < since + LINGERS && lastActionAt(view) < since;
-    return isFresh ? failoverChain(promotion, takeover) : null;
+    return isFresh ? failoverChain(view, promotion, takeover) : null;
   }
-  const endedAt = lastMove(latest.legs);
+  const endedAt = Math.max(lastMove(latest.legs), waitedUntil(view, latest.legs) ?? 0);
   if (currentStep(latest)?.state === "stuck") return at < endedAt + STUCK_STAYS ? latest : null;
   return at < endedAt + LINGERS && lastActionAt(view) < endedAt ? latest : null;
+}
+
+/** When the WAIT for a chain's write ended, or the present time while it blocks. Null if the chain has none. */
+function waitedUntil(view: Mirror, [first]: readonly Leg[]): Micros | null {
+  const client = view.lab?.clients.find(({ id }) => id === first?.from);
+  const wait = waitOf(view, client?.id);
+  if (client === undefined || wait === undefined || wait.chain !== first?.id) return null;
+  return isInWait(client) ? view.at : (wait.result?.at ?? client.setback?.at ?? wait.sentAt);
+}
+
+/** Null if the client's present attempt is not the one that made this write, so that its WAIT is no longer known. */
+function waitState(view: Mirror, legs: readonly Leg[]): StepState | null {
+  const { from, start } = present(legs[0], "a chain has a leg");
+  const client = view.lab?.clients.find(({ id }) => id === from);
+  const isSent = ofKind(legs, "wait").length > 0;
+  if (client === undefined || start < (client.askedAt ?? 0)) return null;
+  if (!isSent) return isInWait(client) && client.liveness === "running" && !client.held ? "now" : "to-come";
+  if (isConfirmed(view, from)) return "done";
+  if (!isInWait(client)) return "failed";
+  const [reply] = ofKind(legs, "wait-reply");
+  return isQuiet(legs, view) || (reply && hasStopped(reply, view.at)) ? "stuck" : "now";
 }
 
 /** A poll is news only while it may find the lock free. */
@@ -103,6 +129,7 @@ function commandChain(view: Mirror, legs: readonly Leg[]): Chain {
     : copies.length === 0 && replies.length > 0
       ? "stuck"
       : stateOf(copies.filter((leg) => !hasArrived(leg, at)));
+  const waits = mayWrite && command?.intent === "take" && replicasAwaited(view) > 0 ? waitState(view, legs) : null;
   const steps: (ChainStep | false)[] = [
     command !== undefined && { name: "asks", state: asks },
     command?.intent !== "other" && {
@@ -114,6 +141,7 @@ function commandChain(view: Mirror, legs: readonly Leg[]): Chain {
       state: hasRun || (asks === "done" && command.intent === "other") ? stateOf(replies) : "to-come",
     },
     mayWrite && serversAs(view, "replica").length > 0 && { name: "copies", state: hasRun ? copy : "to-come" },
+    waits !== null && { name: "confirms", state: waits },
   ];
   return {
     id: first?.id ?? 0,
@@ -125,12 +153,12 @@ function commandChain(view: Mirror, legs: readonly Leg[]): Chain {
 }
 
 /** @param takeover set once the replica has been promoted */
-function failoverChain(legs: readonly Leg[], takeover: Takeover | undefined): Chain {
+function failoverChain(view: Mirror, legs: readonly Leg[], takeover: Takeover | undefined): Chain {
   const progress = [
     ["silence", true],
     ["timer", legs.length > 0 || takeover !== undefined],
     ["promotes", takeover !== undefined],
-    ["inherits", takeover !== undefined && ["kept", "free"].includes(inheritance(takeover).is)],
+    ["inherits", takeover !== undefined && ["kept", "free"].includes(inheritance(view, takeover).is)],
   ] as const;
   const steps = stepsOf(progress, (name) => (name === "inherits" ? "failed" : "now"));
   return { id: legs[0]?.id ?? 0, kind: "failover", steps, legs, entry: undefined };

@@ -2,6 +2,7 @@
 import {
   type Cause,
   isDown,
+  type LabClientView,
   type Leg,
   linked,
   present,
@@ -9,11 +10,13 @@ import {
   type RedisView,
   type RedisWrite,
   type SentinelView,
+  type StreamView,
   type Takeover,
+  type WaitView,
 } from "../../../../../engine/index.ts";
+import { mainThreadOf } from "../../../../../engine/lock-labs.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { letterOf } from "../client-model.ts";
 
 export const redisOf = (view: Mirror): RedisView => present(view.redis, "a run on Redis");
 
@@ -41,11 +44,42 @@ export const allWrites = (view: Mirror): RedisWrite[] => view.memberIds.flatMap(
 export const writeOf = (view: Mirror, [first]: readonly Leg[]): RedisWrite | undefined =>
   allWrites(view).find(({ id }) => id === first?.entry);
 
-/** The servers that have a write, or had it when they crashed. Only their latest writes are listed. */
-export function serversWith(view: Mirror, { id, stream, index }: RedisWrite): ProcessId[] {
-  return view.memberIds.filter((server) =>
-    writesOn(view, server).some((one) => one.id === id || (one.stream === stream && one.index > index)),
-  );
+/** The servers that have a write, or had it when they crashed. Their lists are short, so their streams decide. */
+export function serversWith(view: Mirror, write: RedisWrite): ProcessId[] {
+  const follows = (place: StreamView["after"] | undefined): boolean => {
+    if (!place) return false;
+    return place.stream === write.stream
+      ? place.index >= write.index
+      : follows(redisOf(view).streams.get(place.stream)?.after);
+  };
+  return view.memberIds.filter((server) => follows(writesOn(view, server).at(-1)));
+}
+
+/** Whether the client whose key this is has asked for the lock again since. */
+export function isOld({ lab }: Mirror, { owner, askedAt }: RedisWrite): boolean {
+  return askedAt < (lab?.clients.find(({ id }) => id === owner)?.askedAt ?? 0);
+}
+
+/** The WAIT of a client's present attempt, if it has sent one. */
+export function waitOf(view: Mirror, client: ProcessId | null | undefined): WaitView | undefined {
+  const wait = client ? redisOf(view).waits.get(client) : undefined;
+  const askedAt = view.lab?.clients.find(({ id }) => id === client)?.askedAt ?? 0;
+  return wait !== undefined && wait.sentAt >= askedAt ? wait : undefined;
+}
+
+export const replicasAwaited = ({ lab }: Mirror): number => lab?.replicasAwaited ?? 0;
+
+/** Whether enough replicas have confirmed the key of a client's present attempt, and the client has been told so. */
+export function isConfirmed(view: Mirror, client: ProcessId | null | undefined): boolean {
+  return (waitOf(view, client)?.result?.count ?? -1) >= replicasAwaited(view);
+}
+
+/** Whether a client has been told OK, and may not begin until WAIT has answered. */
+export const isInWait = (client: LabClientView): boolean => mainThreadOf(client)?.step === "wait";
+
+/** The servers that still act as a primary, although another has been promoted since. */
+export function replacedPrimaries(view: Mirror): ProcessId[] {
+  return serversAs(view, "primary").filter((id) => id !== primaryOf(view));
 }
 
 /** The key as a write has left it. Undefined if there is none. */
@@ -86,15 +120,24 @@ export function primaryFault(view: Mirror): "down" | "paused" | "demoted" | "unr
   return sentinel && !linked(view.cuts, sentinel.id, id) && failoverObstacle(view) === null ? "unreachable" : null;
 }
 
-/** What a new primary has of the key that the old one had. */
-export function inheritance({ before, after, beforeRestart }: Takeover): {
+export interface Inheritance {
   readonly is: "kept" | "lost" | "forgot" | "outdated" | "free";
-  readonly who: string;
-} {
+  /** The client whose key that is said of. */
+  readonly owner: ProcessId | null;
+  readonly isOld: boolean;
+}
+
+/** What a new primary has of the key that the old one had. */
+export function inheritance(view: Mirror, { before, after, beforeRestart }: Takeover): Inheritance {
   const had = keyAfter(before);
   const has = keyAfter(after);
-  if (had && !has && had.value === keyAfter(beforeRestart)?.value) return { is: "forgot", who: letterOf(had.owner) };
-  if (had !== undefined && (had.owner !== has?.owner || had.value === has.value))
-    return { is: had.value === has?.value ? "kept" : "lost", who: letterOf(had.owner) };
-  return { is: has === undefined ? "free" : "outdated", who: letterOf(has?.owner) };
+  const about = (key: RedisWrite, is: Inheritance["is"]): Inheritance => ({
+    is,
+    owner: key.owner,
+    isOld: is === "outdated" || isOld(view, key),
+  });
+  if (had === undefined) return has ? about(has, "outdated") : { is: "free", owner: null, isOld: false };
+  if (has === undefined) return about(had, had.value === keyAfter(beforeRestart)?.value ? "forgot" : "lost");
+  if (has.value === had.value) return about(had, "kept");
+  return has.owner === had.owner ? about(has, "outdated") : about(had, "lost");
 }

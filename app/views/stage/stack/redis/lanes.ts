@@ -8,12 +8,24 @@ import { STORY_MESSAGES } from "../../words/messages.ts";
 import { letterOf } from "../client-model.ts";
 import type { CellContent, Count, LogContent, MemberContent } from "../picture/content.ts";
 import type { Lanes } from "../stack-model.ts";
-import { allWrites, isRunning, keyOn, primaryOf, redisOf, serversAs, serversWith, writesOn } from "./facts.ts";
+import {
+  allWrites,
+  isOld,
+  isRunning,
+  keyOn,
+  primaryOf,
+  redisOf,
+  replicasAwaited,
+  serversAs,
+  serversWith,
+  writesOn,
+} from "./facts.ts";
 import { REDIS_MESSAGES, verbOf } from "./messages.ts";
 
 export function redisLanes(view: Mirror, language: Language): Lanes {
   const messages = REDIS_MESSAGES[language.lang];
   const primaries = serversAs(view, "primary");
+  const awaited = replicasAwaited(view);
   const newest = allWrites(view)
     .sort((a, b) => a.at - b.at || a.index - b.index)
     .at(-1);
@@ -24,7 +36,8 @@ export function redisLanes(view: Mirror, language: Language): Lanes {
     Math.max(0, (writesOn(view, id).at(-1)?.index ?? 0) - Math.max(last, columns));
   return {
     title: ["Redis"],
-    about: view.memberIds.length === 1 ? messages.aboutAlone : messages.about,
+    about:
+      awaited > 0 ? messages.aboutWait(awaited) : view.memberIds.length === 1 ? messages.aboutAlone : messages.about,
     legend: { of: "dashes", text: messages.dashed },
     last,
     members: () => laneIds(view).map((id) => serverContent(view, id, language.lang)),
@@ -70,16 +83,19 @@ function serverContent(view: Mirror, id: ProcessId, lang: Lang): MemberContent {
 
 /** Whose key a server has. It is a warning if a client relies on another. */
 function keyCount(view: Mirror, id: ProcessId, lang: Lang): Count {
-  const { hasKey, hadKey, wroteKey, noKey } = REDIS_MESSAGES[lang];
+  const { hasKey, hadKey, wroteKey, oldKey, noKey } = REDIS_MESSAGES[lang];
   const key = keyOn(view, id);
   const isUp = !isDown(livenessOf(id)(view));
   const believers = view.lab?.clients.filter(({ believes }) => believes) ?? [];
-  const tone = isUp && believers.length > 0 && believers.every((one) => one.id !== key?.owner) ? "danger" : "plain";
+  const tone =
+    isUp && believers.length > 0 && believers.every((one) => one.id !== key?.owner || isOld(view, key))
+      ? "danger"
+      : "plain";
   // The loser of a race with GETSET leaves its value in the key.
   const isFromLoser = key?.command?.name === "GETSET" && (view.lab?.queue[0]?.client ?? key.owner) !== key.owner;
-  return key === undefined
-    ? { figure: noKey, what: [], tone }
-    : { figure: [letterOf(key.owner)], what: isUp ? (isFromLoser ? wroteKey : hasKey) : hadKey, tone };
+  if (key === undefined) return { figure: noKey, what: [], tone };
+  const current = isUp ? (isFromLoser ? wroteKey : hasKey) : hadKey;
+  return { figure: [letterOf(key.owner)], what: isOld(view, key) ? oldKey : current, tone };
 }
 
 function writesContent(view: Mirror, id: ProcessId, first: number, columns: number, language: Language): LogContent {

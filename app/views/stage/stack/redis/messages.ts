@@ -1,12 +1,20 @@
 import { RENEWAL } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
+import { letterOf } from "../client-model.ts";
 import type { Wordings } from "../picture/text-fit.ts";
+import type { Inheritance } from "./facts.ts";
 
 /** The words of Redis's lanes and of its key. */
 export const REDIS_MESSAGES = defineMessages({
   en: {
     about: ["The primary copies each write, and waits for nobody.", "copied without waiting", ""],
+    aboutWait: (count: number) => [
+      `The primary copies each write. A client then waits for ${count === 1 ? "a replica" : `${count} replicas`} (WAIT).`,
+      `copied, then WAIT ${count}`,
+      `WAIT ${count}`,
+    ],
+    keyOf: (who: string, isOld: boolean) => `${who}’s ${isOld ? "old " : ""}key`,
     aboutAlone: ["There is one server, so nothing is copied.", "nothing is copied", ""],
     dashed: "not copied",
     writesOf: (id: string) => `${id}’s writes`,
@@ -24,6 +32,7 @@ export const REDIS_MESSAGES = defineMessages({
     wroteKey: ["wrote it last", "wrote it"],
     hasKey: ["has the key", "has it"],
     hadKey: ["had the key", "had it"],
+    oldKey: ["old key", "old"],
     noKey: ["no key", "–"],
     elsewhere: {
       earlier: ["Its last write is further back.", "further back"],
@@ -40,11 +49,19 @@ export const REDIS_MESSAGES = defineMessages({
     clocks: (deadline: string, who: string, time: string) =>
       `Its deadline is ${deadline}. ${who}’s clock says ${time}.`,
     polls: (names: string, count: number) => `${names} ${count === 1 ? "asks" : "ask"} until the key is free.`,
+    asksReplaced: (names: string, count: number, id: string) =>
+      `${names} still ${count === 1 ? "asks" : "ask"} ${id}, the replaced primary.`,
     mustAsk: "A waiter has to ask again.",
     nobodyPolls: "Nobody is waiting for the key.",
   },
   zh: {
     about: ["主节点复制每一次写入，但不等任何人。", "复制但不等待", ""],
+    aboutWait: (count) => [
+      `主节点复制每一次写入，客户端再用 WAIT 等 ${count} 个副本。`,
+      `复制后 WAIT ${count}`,
+      `WAIT ${count}`,
+    ],
+    keyOf: (who, isOld) => `${who} 的${isOld ? "旧" : ""}键`,
     aboutAlone: ["只有一台服务器，所以没有复制。", "没有复制", ""],
     dashed: "未复制",
     writesOf: (id) => `${id} 的写入`,
@@ -61,6 +78,7 @@ export const REDIS_MESSAGES = defineMessages({
     wroteKey: ["最后写入"],
     hasKey: ["拥有键"],
     hadKey: ["曾有键"],
+    oldKey: ["旧键"],
     noKey: ["没有键", "–"],
     elsewhere: { earlier: ["它的最后一次写入在更前面。", "在更前面"], later: ["只列出它较晚的写入。", "在更后面"] },
     renew: ["续约"],
@@ -73,6 +91,7 @@ export const REDIS_MESSAGES = defineMessages({
     clockOf: (who) => [`${who} 的时钟`, "时钟"],
     clocks: (deadline, who, time) => `截止时间是 ${deadline}，${who} 的时钟是 ${time}。`,
     polls: (names) => `${names} 会一直请求，直到键空出来。`,
+    asksReplaced: (names, _count, id) => `${names} 仍在请求已被取代的主节点 ${id}。`,
     mustAsk: "等待者必须再次请求。",
     nobodyPolls: "没有人在等这个键。",
   },
@@ -87,3 +106,6 @@ export function verbOf(command: string | undefined, lang: Lang): Wordings {
 
 /** A phone's cell has room for about five letters. */
 const SHORT_NAMES: Readonly<Record<string, Wordings>> = { PEXPIRE: ["PEXP."], EXPIRE: ["EXP."], GETSET: ["swap"] };
+
+export const keyText = ({ owner, isOld }: Inheritance, lang: Lang): string =>
+  REDIS_MESSAGES[lang].keyOf(letterOf(owner), isOld);

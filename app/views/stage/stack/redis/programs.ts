@@ -6,8 +6,10 @@ import { defineMessages } from "../../../../i18n/messages.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { isObserver } from "../../lock/card-model.ts";
 import type { Trouble } from "../card-models.ts";
+import { quietSpan } from "../chain.ts";
 import { type ProgramWords, REQUEST_MESSAGES } from "../next-request.ts";
 import { setbackTrouble } from "../setback.ts";
+import { isInWait, keyOn, replacedPrimaries, replicasAwaited, waitOf } from "./facts.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -22,6 +24,20 @@ const MESSAGES = defineMessages({
     expired: ["its key had expired", "Key expired", "Expired"],
     gone: ["the server no longer had its key", "Key is gone", "Gone"],
     tooLong: ["its time limit ran out", "Out of time", "Too late"],
+    unconfirmed: (count: number, awaited: number) => [
+      `${count === 0 ? "no replica" : `only ${count} of ${awaited} replicas`} confirmed its key`,
+      `WAIT: ${count} of ${awaited}`,
+      "No copy",
+    ],
+    noResult: ["its WAIT got no result", "WAIT failed", "Failed"],
+    inWait: "It has its OK, and is blocked in WAIT.",
+    blocked: ["Blocked in WAIT", "In WAIT"],
+    onReplaced: (id: string) => [
+      `No. Its key is on ${id}, a replaced primary`,
+      `No. ${id} was replaced`,
+      `No. ${id} is old`,
+      "No",
+    ],
   },
   zh: {
     requests: {
@@ -35,6 +51,14 @@ const MESSAGES = defineMessages({
     expired: ["它的键已到期", "键已到期", "已到期"],
     gone: ["服务器上已没有它的键", "键已丢失", "已丢失"],
     tooLong: ["等待超过了时限", "超过时限", "已超时"],
+    unconfirmed: (count, awaited) => [
+      `${count === 0 ? "没有副本" : `需要 ${awaited} 个副本，却只有 ${count} 个`}确认它的键`,
+      `WAIT：${count}/${awaited}`,
+    ],
+    noResult: ["它的 WAIT 没有得到结果", "WAIT 失败", "失败"],
+    inWait: "它已得到 OK，正阻塞在 WAIT 上。",
+    blocked: ["阻塞在 WAIT", "WAIT 中"],
+    onReplaced: (id) => [`否，键在已被取代的主节点 ${id} 上`, `否，${id} 已被取代`, "否"],
   },
 });
 
@@ -66,8 +90,19 @@ export const REDIS_PROGRAMS: ProgramWords = {
 };
 
 export function redisTrouble(view: Mirror, client: LabClientView, lang: Lang): Trouble {
-  const { expired, gone, tooLong } = MESSAGES[lang];
-  return setbackTrouble(view, client, lang, (ending) =>
-    client.setback?.wasWorking ? (ending === "expired" ? expired : gone) : tooLong,
-  );
+  const messages = MESSAGES[lang];
+  const { id, standing, identity } = client;
+  const wait = waitOf(view, id);
+  const replaced = replacedPrimaries(view).find((server) => keyOn(view, server)?.value === identity);
+  if (standing === "stale-holder" && replaced !== undefined) return { denial: messages.onReplaced(replaced) };
+  if (isInWait(client)) {
+    const isBlocked = wait !== undefined && view.at >= wait.sentAt + quietSpan(view);
+    return { sentence: messages.inWait, short: isBlocked ? messages.blocked : [] };
+  }
+  return setbackTrouble(view, client, lang, ({ at, wasWorking, ending }) => {
+    if (wasWorking) return ending === "expired" ? messages.expired : messages.gone;
+    if (wait === undefined) return messages.tooLong;
+    const { at: answeredAt = Infinity, count = null } = wait.result ?? {};
+    return answeredAt > at || count === null ? messages.noResult : messages.unconfirmed(count, replicasAwaited(view));
+  });
 }

@@ -1,5 +1,5 @@
 /** Words the steps of Redis's chains, and the messages that travel in them. */
-import { clientName, type Leg, present, SECOND } from "../../../../../engine/index.ts";
+import { clientName, type Leg, present, type ProcessId, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -13,11 +13,13 @@ import {
   lastTakeover,
   primaryFault,
   primaryOf,
+  replicasAwaited,
   sentinelOf,
   serversAs,
+  waitOf,
   writeOf,
 } from "./facts.ts";
-import { REDIS_MESSAGES, verbOf } from "./messages.ts";
+import { keyText, REDIS_MESSAGES, verbOf } from "./messages.ts";
 import { clockText, deadlineIn } from "./store.ts";
 
 const MESSAGES = defineMessages({
@@ -37,16 +39,21 @@ const MESSAGES = defineMessages({
     answerStuck: "no answer arrives",
     copies: (count: number): string => (count === 1 ? "a copy goes to the replica" : "copies go to the replicas"),
     uncopied: "no replica has it",
+    waitsFor: (who: string, count: number) => `${who}’s WAIT counts ${count === 1 ? "a replica" : `${count} replicas`}`,
+    blocked: (who: string) => `${who} is blocked in WAIT`,
+    tooFew: (who: string, count: number, awaited: number) => `${who}’s WAIT counts ${count} of ${awaited}`,
+    noResult: (who: string) => `${who}’s WAIT gets no result`,
+    counted: (count: string) => `${count} ${count === "1" ? "replica" : "replicas"}`,
     silence: (id: string) => `${id} stops answering`,
     waits: (seconds: number) => `the sentinel waits ${seconds} s`,
     promotes: (id: string | undefined) => `it promotes ${id ?? "a replica"}`,
     undecided: "its copy decides who holds the lock",
     inherits: {
-      kept: (id: string, who: string) => `${id} has ${who}’s key`,
-      lost: (id: string, who: string) => `${id} never got ${who}’s key`,
-      forgot: (id: string, who: string) => `${id} lost ${who}’s key in its own crash`,
-      outdated: (id: string, who: string) => `${id} still has ${who}’s old key`,
-      free: (id: string, _who: string) => `${id} has no key either`,
+      kept: (id: string, key: string) => `${id} has ${key}`,
+      lost: (id: string, key: string) => `${id} never got ${key}`,
+      forgot: (id: string, key: string) => `${id} lost ${key} in its own crash`,
+      outdated: (id: string, key: string) => `${id} still has ${key}`,
+      free: (id: string, _key: string) => `${id} has no key either`,
     },
     promote: "You are the primary",
     yours: (reply: string) => `${reply}: it is yours`,
@@ -65,15 +72,20 @@ const MESSAGES = defineMessages({
     answerStuck: "没有收到答复",
     copies: () => "写入被复制到副本",
     uncopied: "没有副本收到它",
+    waitsFor: (who, count) => `${who} 的 WAIT 等到 ${count} 个副本`,
+    blocked: (who) => `${who} 阻塞在 WAIT 上`,
+    tooFew: (who, count, awaited) => `${who} 的 WAIT 只等到 ${count}/${awaited}`,
+    noResult: (who) => `${who} 的 WAIT 没有结果`,
+    counted: (count) => `${count} 个副本`,
     silence: (id) => `${id} 不再应答`,
     waits: (seconds) => `哨兵等待 ${seconds} 秒`,
     promotes: (id) => (id === undefined ? "它提升一个副本" : `它提升 ${id}`),
     undecided: "副本的数据决定谁持有锁",
     inherits: {
-      kept: (id, who) => `${id} 有 ${who} 的键`,
-      lost: (id, who) => `${id} 从未收到 ${who} 的键`,
-      forgot: (id, who) => `${id} 自己宕机时丢了 ${who} 的键`,
-      outdated: (id, who) => `${id} 还留着 ${who} 的旧键`,
+      kept: (id, key) => `${id} 有 ${key}`,
+      lost: (id, key) => `${id} 从未收到 ${key}`,
+      forgot: (id, key) => `${id} 自己宕机时丢了 ${key}`,
+      outdated: (id, key) => `${id} 还留着 ${key}`,
       free: (id) => `${id} 也没有键`,
     },
     promote: "你来当主节点",
@@ -96,6 +108,7 @@ function commandText({ name, state }: ChainStep, { legs }: Chain, view: Mirror, 
   const isStuck = state === "stuck";
   if (name === "copies") return isStuck ? messages.uncopied : messages.copies(serversAs(view, "replica").length);
   if (command === undefined) return messages.expires(letterOf(write?.owner));
+  if (name === "confirms") return waitText(state, from, view, lang);
   if (name === "asks")
     return isStuck ? messages.sendStuck(clientName(from)) : messages.sends(clientName(from), command.name);
   if (name === "answers")
@@ -107,6 +120,16 @@ function commandText({ name, state }: ChainStep, { legs }: Chain, view: Mirror, 
     : messages.effects[command.intent === "take" ? "set" : "delete"](to);
 }
 
+function waitText(state: ChainStep["state"], client: ProcessId, view: Mirror, lang: Lang): string {
+  const { waitsFor, blocked, tooFew, noResult } = MESSAGES[lang];
+  const who = clientName(client);
+  const awaited = replicasAwaited(view);
+  const count = waitOf(view, client)?.result?.count ?? null;
+  if (state === "stuck") return blocked(who);
+  if (state === "failed") return count === null ? noResult(who) : tooFew(who, count, awaited);
+  return waitsFor(who, count ?? awaited);
+}
+
 function failoverText({ name }: ChainStep, { legs }: Chain, view: Mirror, lang: Lang): string {
   const messages = MESSAGES[lang];
   const takeover = primaryFault(view) === null ? lastTakeover(view) : undefined;
@@ -114,14 +137,19 @@ function failoverText({ name }: ChainStep, { legs }: Chain, view: Mirror, lang: 
   if (name === "timer") return messages.waits((sentinelOf(view)?.waits ?? 0) / SECOND);
   if (name === "promotes") return messages.promotes(takeover?.to ?? legs[0]?.to);
   if (takeover === undefined) return messages.undecided;
-  const { is, who } = inheritance(takeover);
-  return messages.inherits[is](takeover.to, who);
+  const inherited = inheritance(view, takeover);
+  return messages.inherits[inherited.is](takeover.to, keyText(inherited, lang));
 }
 
 export function redisToken(view: Mirror, lang: Lang, { kind }: Hop, legs: readonly Leg[]): TokenWords {
   const command = commandOf(legs);
   if (kind === "promote") return { look: "vote", glyph: "crown", text: MESSAGES[lang].promote };
   if (kind === "reply") return { look: "answer", glyph: null, text: replyText(view, legs, lang) };
+  if (kind === "wait") return { look: "cause", glyph: null, text: `WAIT ${replicasAwaited(view)}` };
+  if (kind === "wait-reply") {
+    const { text = "" } = ofKind(legs, kind)[0] ?? {};
+    return { look: "answer", glyph: null, text: /\d/.test(text) ? MESSAGES[lang].counted(text) : text };
+  }
   const who = letterOf(command ? legs[0]?.from : writeOf(view, legs)?.owner);
   const glyph = command === undefined || command.intent === "renew" ? "lease" : "key";
   return { look: command ? "cause" : "expiry", glyph, text: `${verbOf(command?.name, lang)[0]} ${who}` };
@@ -133,7 +161,7 @@ export function replyText(view: Mirror, legs: readonly Leg[], lang: Lang): strin
   const { text = "" } = ofKind(legs, "reply")[0] ?? {};
   const { effect } = writeOf(view, legs) ?? {};
   if (commandOf(legs)?.name.endsWith("NX") && (effect === "set" || ["0", "(nil)"].includes(text)))
-    return effect === "set" ? messages.yours(text) : messages.taken;
+    return effect !== "set" ? messages.taken : replicasAwaited(view) > 0 ? text : messages.yours(text);
   if (effect === "delete") return messages.deleted;
   const deadline = deadlineIn(text);
   return deadline === null ? (text.split(" ")[0] ?? "") : REDIS_MESSAGES[lang].until(clockText(view, deadline, lang));

@@ -20,7 +20,7 @@ import { EMPTY_STORE, type KeyContent } from "../picture/content.ts";
 import { asDeleted, leaseContent } from "../picture/key-content.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import type { ShownStore } from "../stack-model.ts";
-import { keyOn, primaryFault, primaryOf, redisOf, writeOf, writesOn } from "./facts.ts";
+import { isRunning, keyOn, primaryFault, primaryOf, redisOf, replacedPrimaries, writeOf, writesOn } from "./facts.ts";
 import { REDIS_MESSAGES } from "./messages.ts";
 
 /** The time in a timestamp lock's value, counted from the run's start. Null for any other value. */
@@ -126,8 +126,14 @@ function pollersText(view: Mirror, { clients }: LabView, { lang, list }: Languag
   const readingAt = (id: ProcessId): Micros => readingOf(redisOf(view).clocks.get(id), view.at);
   const [fastest] = waiting.map(({ id }) => id).sort((a, b) => readingAt(b) - readingAt(a));
   if (fastest === undefined) return messages.nobodyPolls;
-  const names = ids.length > NAMED_MAX ? PICTURE_MESSAGES[lang].manyClients(ids.length) : list(ids.map(clientName));
-  const polls = ids.length === 0 ? messages.mustAsk : messages.polls(names, ids.length);
+  const namesOf = (some: readonly ProcessId[]): string =>
+    some.length > NAMED_MAX ? PICTURE_MESSAGES[lang].manyClients(some.length) : list(some.map(clientName));
+  // These clients do not ask the server whose store is shown, so its key tells nothing about their wait.
+  for (const server of replacedPrimaries(view).filter((id) => isRunning(view, id))) {
+    const misled = ids.filter((id) => redisOf(view).connections.get(id)?.member === server);
+    if (misled.length > 0) return messages.asksReplaced(namesOf(misled), misled.length, server);
+  }
+  const polls = ids.length === 0 ? messages.mustAsk : messages.polls(namesOf(ids), ids.length);
   const deadline = deadlineIn(keyOn(view, primaryOf(view))?.value ?? "");
   return deadline === null
     ? polls

@@ -60,7 +60,8 @@ function statusOf(view: Mirror, { requests, step, liveness }: ClientView, lang: 
     const isSent = (isOnly && step === "await") || legsOf(view).some((leg) => callOf(view, [leg]) === call);
     return isSent && member !== null ? messages.waits(member) : messages.connecting;
   }
-  if (outcome === "done") return [does === "read" ? messages.got(value ?? messages.nothing) : messages.done];
+  if (outcome === "done" && does === "read") return value === null ? messages.unset : [messages.got(value)];
+  if (outcome === "done") return [messages.done];
   if (outcome === "refused") return why?.startsWith("connect") ? messages.unsent : [messages.refused];
   return does === "read" ? messages.unanswered : messages.unknown;
 }

@@ -1,6 +1,7 @@
 /** One moment of Raft's own picture. */
 import { labelOf, type Labels } from "../../../../shared/link/labels.ts";
 import { shorten } from "../../../../shared/shorten.ts";
+import { isTyped } from "../../../../shared/view/entries.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { RAFT_MESSAGES } from "../../raft/messages.ts";
 import type { CellContent, LogContent, MemberContent } from "../picture/content.ts";
@@ -96,7 +97,7 @@ function asExercise(log: LogContent, { layout, language: { lang } }: Moment): Lo
   const isNarrow = width < WORD_FROM;
   const verb = isNarrow || height < LOW_BELOW ? [] : REGISTER_MESSAGES[lang].termWord;
   const cells = log.cells.map((cell): CellContent => {
-    if (cell.name === `t${cell.term}`) return { ...cell, verb, name: String(cell.term) };
+    if (isTyped({ term: cell.term, label: cell.name })) return { ...cell, verb, name: String(cell.term) };
     const isCut = cell.name === RAFT_MESSAGES[lang].noOp && isNarrow;
     return isCut ? { ...cell, name: "", glyph: "crown" } : cell;
   });

@@ -75,7 +75,7 @@ export function registerToken(lang: Lang, { id, kind, stop }: Hop, legs: readonl
   if (kind === "mismatch") return { look: "refusal", glyph: "cross", text: messages.mismatch };
   if (kind === "read") return tile(messages.read);
   if (kind === "answer")
-    return { ...tile(cause?.is === "read" ? text || messages.nothing : messages.done), look: "answer" };
+    return { ...tile(cause?.is === "read" ? text || (messages.unset.at(-1) ?? "") : messages.done), look: "answer" };
   // The entries that follow a snapshot belong to the same chain.
   if (cause?.is === "catch-up")
     return tile(cause.isSnapshot && entry === legs[0]?.entry ? messages.snapshot : messages.upTo(indexOfEntry(entry)));

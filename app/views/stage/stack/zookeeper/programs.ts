@@ -1,10 +1,10 @@
 /** The words for the steps of the programs on ZooKeeper, and for the reasons why they give up. */
-import { isDown, type LabClientView, type ProcessId, SECOND } from "../../../../../engine/index.ts";
+import { isDown, type LabClientView } from "../../../../../engine/index.ts";
 import { declarationOf } from "../../../../../engine/lock-labs.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
-import { livenessOf } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { lapseOf } from "../../waits/setbacks.ts";
 import type { Trouble } from "../card-models.ts";
 import { type ProgramWords, REQUEST_MESSAGES } from "../next-request.ts";
 import { setbackTrouble } from "../setback.ts";
@@ -83,19 +83,20 @@ export const ZOOKEEPER_PROGRAMS: ProgramWords = {
   },
 };
 
-/** Whether the client's last turn with the lock ended at the instant at which it lost its connection. */
-export function stoppedAtDisconnect(view: Mirror, id: ProcessId): boolean {
-  const endedAt = view.lab?.believed.findLast(({ client }) => client === id)?.to ?? null;
-  return (
-    endedAt !== null && endedAt === zooKeeperOf(view).libraries.get(id)?.disconnectedAt && !isDown(livenessOf(id)(view))
-  );
+/** Whether the client stopped using the lock, in its present attempt, at the instant at which it lost its connection. */
+export function stoppedAtDisconnect(view: Mirror, { id, askedAt = 0, liveness }: LabClientView): boolean {
+  const endedAt = view.lab?.believed.findLast(({ client, from }) => client === id && from >= askedAt)?.to ?? null;
+  return endedAt !== null && endedAt === zooKeeperOf(view).libraries.get(id)?.disconnectedAt && !isDown(liveness);
 }
 
 export function zooKeeperTrouble(view: Mirror, client: LabClientView, lang: Lang): Trouble {
   const { disconnected, expired } = MESSAGES[lang];
-  return setbackTrouble(view, client, lang, () => {
-    if (client.setback?.wasWorking && stoppedAtDisconnect(view, client.id)) return disconnected;
-    const expiredAt = zooKeeperOf(view).libraries.get(client.id)?.expiredAt ?? -Infinity;
-    return Math.abs((client.setback?.at ?? 0) - expiredAt) < SECOND ? expired : undefined;
-  });
+  const { expiredAt = -1 } = zooKeeperOf(view).libraries.get(client.id) ?? {};
+  return (
+    lapseOf(view, client, lang) ??
+    setbackTrouble(view, client, lang, ({ wasWorking }) => {
+      if (wasWorking && stoppedAtDisconnect(view, client)) return disconnected;
+      return expiredAt >= (client.askedAt ?? 0) ? expired : undefined;
+    })
+  );
 }

@@ -14,18 +14,21 @@ import { drawnSystemOf } from "../../../../app/views/stage/systems.ts";
 import { entryId } from "../../../../engine/index.ts";
 import type { EntryId } from "../../../../engine/raft/types.ts";
 import type { RegisterAnswer } from "../../../../engine/replica/register.ts";
-import { type Claim, roles } from "../agreement.ts";
-import { isTrue, type Rule } from "../rule.ts";
-import { sentencesIn } from "../sentences.ts";
+import { type Claim, type Moment, roles } from "../agreement.ts";
+import type { Contract } from "../contract.ts";
+import { leavesAt, type Sent } from "../raft-record.ts";
+import { isTrue, type Rule, sentencesIn } from "../rule.ts";
 import { ROOM } from "../shown.ts";
+import { registerFault } from "./faults.ts";
 import { CARD_RULES, HEADLINE_RULES, NOTE_RULES } from "./rules.ts";
+import { reasonsIn, votingClaims } from "./reasons.ts";
 import { stepClaims } from "./steps.ts";
-import { isMajority, lastIndexOf, leavesAt, nameOf, type RegisterTruth, type Sent, votersOf } from "./truth.ts";
+import { isMajority, lastIndexOf, nameOf, RegisterTruth, votersOf } from "./truth.ts";
 
 const textsIn = (marks: readonly Mark[]): string[] =>
   marks.flatMap((mark) => (mark.is === "text" ? (mark.whole ?? mark.lines.join("")) : []));
 
-export function registerShownIn(view: Mirror) {
+function registerShownIn(view: Mirror) {
   const language = languageOf("en");
   const system = drawnSystemOf(view);
   const model = system.stack(view, language);
@@ -49,6 +52,7 @@ export function registerShownIn(view: Mirror) {
     title,
     detail,
     steps: stages,
+    ...reasonsIn(view),
     tokens: tokenContents(scene),
     callers: scene.faces.callers.map(({ label }) => label),
     rows: logs.map(({ label }) => label),
@@ -84,7 +88,7 @@ function tokensFor(sent: Sent, truth: RegisterTruth): string[] {
     case "request":
       return [request?.value === null ? "read read" : `ask ${request?.value}`];
     case "answer":
-      return [`answer ${request?.value === null ? ((body.answer as RegisterAnswer).value ?? "nothing") : "OK"}`];
+      return [`answer ${request?.value === null ? ((body.answer as RegisterAnswer).value ?? "not set") : "OK"}`];
     case "refused":
       return ["refusal No"];
     case "ForwardProposal":
@@ -191,12 +195,24 @@ function counts({ members, chain }: RegisterShown, truth: RegisterTruth): Claim[
   });
 }
 
-export function registerClaims(shown: RegisterShown, truth: RegisterTruth): Claim[] {
+function registerClaims({ shown, truth }: Moment<RegisterTruth, RegisterShown>): Claim[] {
   const { title, detail, steps, view } = shown;
   const own = roles({ shown, truth });
   if (view.violation === null)
-    return [...own, ...[sentences, stepClaims, tokens, cells, indexes, counts].flatMap((check) => check(shown, truth))];
+    return [
+      ...own,
+      ...[sentences, votingClaims, tokens, cells, indexes, counts].flatMap((check) => check(shown, truth)),
+    ];
   // Once an invariant is violated, an index and a term no longer identify an entry.
   const isAlarm = title === "Invariant violated." && detail === describeViolation(languageOf("en"), view.violation);
   return [...own, [title, isAlarm && steps.length === 0]];
 }
+
+export const REGISTER: Contract<RegisterTruth, RegisterShown> = {
+  Truth: RegisterTruth,
+  shownIn: registerShownIn,
+  queueOf: () => [],
+  steps: stepClaims,
+  checks: [registerClaims],
+  faultFor: registerFault,
+};
