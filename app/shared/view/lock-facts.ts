@@ -108,6 +108,10 @@ export function hasLapsed(lab: LabView, { state, liveness, loss, identity }: Lab
   return state === "waiting" && loss !== undefined && !isDown(liveness) && isQueueEntry(lab, identity);
 }
 
+/** Whether a Redis client has been told OK, and may not begin until WAIT has answered. */
+export const isInWait = ({ replicasAwaited }: LabView, { threads }: LabClientView): boolean =>
+  replicasAwaited !== undefined && threads.some(({ step }) => step === "wait");
+
 /** The clients that wait for another's turn to end, with those in the queue first. */
 export function waitersOf(lab: LabView): { readonly waiters: readonly ProcessId[]; readonly areQueued: boolean } {
   const rows = rowsOf(lab).filter(

@@ -30,8 +30,9 @@ export function stateText(language: Language, summary: LockSummary): Text {
 
 export const wentWrong = ({ overlap, staleWriter }: LockSummary): boolean => overlap !== null || staleWriter !== null;
 
-function verdictText({ lang, find }: Language, { verdict, lab }: LockSummary): string {
+function verdictText({ lang, find }: Language, { verdict, awaited, lab }: LockSummary): string {
   const messages = LOCK_MESSAGES[lang];
+  if (verdict.is === "unaware" && awaited > 0) return messages.verdictInWait(clientName(verdict.id), awaited);
   switch (verdict.is) {
     case "overlap":
       return messages.verdict.overlap(verdict.believers.map(clientName));

@@ -8,7 +8,7 @@ import { letterOf } from "../stack/client-model.ts";
 import {
   commandOf,
   failoverObstacle,
-  isInWait,
+  isWaitingForCopy,
   isRunning,
   keyOn,
   lastTakeover,
@@ -48,9 +48,6 @@ const MESSAGES = defineMessages({
     uncopied: (who: string, id: string) => `${who} holds the lock, but only ${id} knows.`,
     answersFirst: "Redis answers before a replica has the key.",
     copyGone: "WAIT had confirmed a copy, but no replica has it now.",
-    inWait: (who: string, count: number) =>
-      `${who} has the key, and waits for ${count === 1 ? "a replica" : `${count} replicas`} to confirm it.`,
-    waitBlocks: "WAIT blocks for up to 1 s.",
     asks: (who: string) => `${who} asks for the lock.`,
     gets: (who: string) => `${who} asks first, and gets the key.`,
     overwrites: (who: string) => `By ${who}’s clock, the key’s time has passed.`,
@@ -79,8 +76,6 @@ const MESSAGES = defineMessages({
     uncopied: (who, id) => `${who} 持有锁，但只有 ${id} 知道。`,
     answersFirst: "Redis 不等副本收到键就答复。",
     copyGone: "WAIT 确认过副本，但现在没有副本还有它。",
-    inWait: (who, count) => `${who} 已写入键，正等 ${count} 个副本确认。`,
-    waitBlocks: "WAIT 最多阻塞 1 秒。",
     asks: (who) => `${who} 请求锁。`,
     gets: (who) => `${who} 最先请求，拿到了键。`,
     overwrites: (who) => `按 ${who} 的时钟，键里的时间已过。`,
@@ -106,7 +101,6 @@ const RULES: readonly Rule<LockFacts>[] = [
   afterTakeover,
   // The state of things.
   withoutSentinel,
-  awaitedCopy,
   lockState,
 ];
 
@@ -157,7 +151,7 @@ function commandTitle(view: Mirror, { kind, legs }: Chain, lang: Lang): string |
   const who = letterOf(legs[0]?.from);
   const { intent, name } = commandOf(legs) ?? {};
   if (legs[0]?.to !== primaryOf(view)) return null;
-  if (view.lab?.clients.some((client) => client.id === legs[0]?.from && isInWait(client))) return null;
+  if (view.lab?.clients.some((client) => client.id === legs[0]?.from && isWaitingForCopy(view, client))) return null;
   if (kind === "expiry") return messages.expires(letterOf(write?.owner));
   if (intent === "release")
     return write && write.owner !== write.command?.client
@@ -173,19 +167,6 @@ function twoPrimaries({ view, language: { lang, list }, chain }: LockFacts): Hea
   const old = running.find((id) => id !== primary);
   if (old === undefined || chain?.kind === "failover") return null;
   return { title: MESSAGES[lang].twoPrimaries(list(running)), detail: MESSAGES[lang].replaced(old, primary) };
-}
-
-/** The client has its OK, so it is not unaware of its key. It only may not rely on it yet. */
-function awaitedCopy({ view, lab, language, summary: { verdict } }: LockFacts): Headline | null {
-  const client = verdict.is === "unaware" ? lab.clients.find(({ id }) => id === verdict.id) : undefined;
-  if (client === undefined || !isInWait(client)) return null;
-  const { inWait, waitBlocks } = MESSAGES[language.lang];
-  return {
-    title: inWait(clientName(client.id), replicasAwaited(view)),
-    detail: waitBlocks,
-    topic: "lock",
-    event: null,
-  };
 }
 
 function withoutSentinel({ view, language }: LockFacts, rest: () => Headline): Headline | null {

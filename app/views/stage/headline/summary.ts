@@ -7,12 +7,14 @@ import {
   SECOND,
   share,
 } from "../../../../engine/index.ts";
-import { type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
+import { isInWait, type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
 import type { Speed } from "../../../shared/speed.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 export interface LockSummary {
   readonly verdict: LockVerdict;
+  /** How many replicas the client with the key still waits for. It is not unaware of its key then. */
+  readonly awaited: number;
   readonly waiters: readonly ProcessId[];
   /** Every waiter has an entry in the servers' queue, rather than polling. */
   readonly areQueued: boolean;
@@ -44,6 +46,9 @@ export function summaryOf(lab: LabView, at: Micros, incident: ResourceWrite | nu
   const overlap = lab.overlaps.findLast(({ to }) => (to ?? at) >= since) ?? null;
   return {
     verdict: verdictOf(lab),
+    awaited: lab.clients.some((one) => one.standing === "unaware" && isInWait(lab, one))
+      ? (lab.replicasAwaited ?? 0)
+      : 0,
     ...waitersOf(lab),
     overlap,
     // A new believer overlaps with each of the earlier ones.

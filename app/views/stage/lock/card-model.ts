@@ -2,7 +2,7 @@
 import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../../engine/index.ts";
 import { DECLARED, sampleOf } from "../../../../engine/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { isQueueEntry, type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
+import { isInWait, isQueueEntry, type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
 import { cardOf, type CardStrings, type ClientCard } from "./card-text.ts";
 import { STORY_MESSAGES } from "../words/messages.ts";
 import { stringsFor } from "../words/prizes.ts";
@@ -62,6 +62,7 @@ export function cardModel(
     no,
     expired: (): string => no,
     nextInLine: rivals,
+    notToldYet: isInWait(lab, client) ? own.inWait : base.notToldYet,
     says: { ...base.says, ...(waits !== null && { waits }) },
     lab: { ...base.lab, watches: (who: string): string => wakes(who, entry) },
   };
@@ -69,7 +70,7 @@ export function cardModel(
   const [belief, truth] = card.text;
   if (client.state === "failed" && !isDown(client.liveness)) return { ...card, text: [belief, client.error ?? truth] };
   if (truth !== "" || !["waiting", "unaware"].includes(client.standing)) return card;
-  return { ...card, text: [belief, facts.place === 0 ? base.notToldYet : rivals] };
+  return { ...card, text: [belief, facts.place === 0 ? strings.notToldYet : rivals] };
 }
 
 /** Whether the client waits for a key or znode that its owner no longer knows of. */

@@ -1,5 +1,15 @@
 /** Decides what a client's card says: what the client believes, and whether that is true. */
-import { type Account, BELIEFS, clientName, isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
+import {
+  type Account,
+  BELIEFS,
+  clientName,
+  type Hold,
+  isDown,
+  type Micros,
+  type ProcessId,
+  SECOND,
+  spansAt,
+} from "../../../../engine/index.ts";
 import { observedBy, type ProgramSnapshot, secondsLeft, servedBy } from "../../../../engine/replay.ts";
 import { observedText } from "../words/observed-text.ts";
 import type { Belief, CardModel, Saying } from "./model.ts";
@@ -73,14 +83,18 @@ function statementOf(strings: CardStrings, client: CardClient, account: Account,
   return [says("lost"), fate === "refused" ? strings.writeRefused : fate === "stale" ? strings.tooLate : stillHeld];
 }
 
+/** A client's last hold, unless the client has used it and has asked for the lock again since. */
+function holdOfTurn({ holds, spans }: Account, id: ProcessId, at: Micros): Hold | undefined {
+  const hold = holds.findLast(({ client, from }) => client === id && from <= at);
+  const since = spans.filter(({ process, from }) => process === id && from >= (hold?.from ?? 0) && from <= at);
+  const usedAt = since.find(({ kind }) => BELIEFS.includes(kind))?.from ?? Infinity;
+  return since.some(({ kind, from }) => kind === "waiting" && from > usedAt) ? undefined : hold;
+}
+
 /** Answers a client that thinks it holds the lock. */
 function answerTo(strings: CardStrings, { id, standing, lease }: CardClient, account: Account, at: Micros): string {
   const ago = (time: Micros): number => Math.floor((at - time) / SECOND);
-  const {
-    from = at,
-    to = null,
-    ending,
-  } = account.holds.findLast((hold) => hold.client === id && hold.from <= at) ?? {};
+  const { from = at, to = null, ending } = holdOfTurn(account, id, at) ?? {};
   if (standing === "other-lock") return strings.lab.otherLock;
   if (standing === "stale-holder")
     return to === null || to > at

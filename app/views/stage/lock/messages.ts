@@ -88,6 +88,7 @@ const EN = {
   manyContenders: (count: number, areQueued: boolean) => `${count} clients are ${areQueued ? "queued" : "waiting"}.`,
   ahead: (count: number) => (count === 1 ? "One entry is ahead." : `${count} entries are ahead.`),
   hasExpired: "It has expired.",
+  inWait: "It has its OK, and is blocked in WAIT.",
   blocksItself: "Its old lock blocks it.",
   heldBy: (who: string) => `${who} holds it.`,
   file: "Shared file",
@@ -164,6 +165,8 @@ const EN = {
     over: "All clients have exited",
     "stale-holder": (id: string) => `${id} thinks it holds the lock, but does not`,
   },
+  verdictInWait: (id: string, count: number) =>
+    `${id} has the key, and waits for ${count === 1 ? "a replica" : `${count} replicas`} to confirm it`,
   verdictStaleWrite: (id: string) => `${id}’s stale write lost an update`,
   verdictWentWrong: (count: number) => `${count === 2 ? "Two" : count} clients claimed the lock at once`,
   wentWrongDetail: (first: string, second: string, span: string, damage: string) =>
@@ -249,6 +252,7 @@ const ZH: typeof EN = {
   manyContenders: (count, areQueued) => `${count} 个客户端在${areQueued ? "排队" : "等待"}。`,
   ahead: (count) => `前面还有 ${count} 个。`,
   hasExpired: "它已过期。",
+  inWait: "它已得到 OK，正阻塞在 WAIT 上。",
   blocksItself: "被自己遗留的锁挡住了。",
   heldBy: (who) => `锁由 ${who} 持有。`,
   file: "共享文件",
@@ -322,6 +326,7 @@ const ZH: typeof EN = {
     over: "所有客户端都已结束",
     "stale-holder": (id) => `${id} 以为自己持有锁，其实没有`,
   },
+  verdictInWait: (id, count) => `${id} 已写入键，正等 ${count} 个副本确认`,
   verdictStaleWrite: (id) => `${id} 的过期写入造成了更新丢失`,
   verdictWentWrong: (count) => `曾有${count === 2 ? "两" : ` ${count} `}个客户端都认为锁在自己手里`,
   wentWrongDetail: (first, second, span, damage) => `${first} 与 ${second}，历时 ${span}：${damage}。`,

@@ -247,7 +247,6 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     (facts, who, count) =>
       isInWait(facts, who) && facts.queue[0]?.owner === who && facts.truth.waitsFor === Number(count || 1),
   ],
-  [/WAIT blocks for up to 1 s/, (facts) => !waitsForNobody(facts)],
   [/WAIT had confirmed a copy, but no replica has it now/, (facts) => isConfirmed(facts, facts.queue[0]?.owner ?? "")],
   [
     /(\w) holds the lock and does not know it/,

@@ -29,7 +29,7 @@ import {
   failoverObstacle,
   inheritance,
   isConfirmed,
-  isInWait,
+  isWaitingForCopy,
   lastTakeover,
   primaryFault,
   replicasAwaited,
@@ -84,7 +84,7 @@ function waitedUntil(view: Mirror, [first]: readonly Leg[]): Micros | null {
   const client = view.lab?.clients.find(({ id }) => id === first?.from);
   const wait = waitOf(view, client?.id);
   if (client === undefined || wait === undefined || wait.chain !== first?.id) return null;
-  return isInWait(client) ? view.at : (wait.result?.at ?? client.setback?.at ?? wait.sentAt);
+  return isWaitingForCopy(view, client) ? view.at : (wait.result?.at ?? client.setback?.at ?? wait.sentAt);
 }
 
 /** Null if the client's present attempt is not the one that made this write, so that its WAIT is no longer known. */
@@ -93,9 +93,10 @@ function waitState(view: Mirror, legs: readonly Leg[]): StepState | null {
   const client = view.lab?.clients.find(({ id }) => id === from);
   const isSent = ofKind(legs, "wait").length > 0;
   if (client === undefined || start < (client.askedAt ?? 0)) return null;
-  if (!isSent) return isInWait(client) && client.liveness === "running" && !client.held ? "now" : "to-come";
+  if (!isSent)
+    return isWaitingForCopy(view, client) && client.liveness === "running" && !client.held ? "now" : "to-come";
   if (isConfirmed(view, from)) return "done";
-  if (!isInWait(client)) return "failed";
+  if (!isWaitingForCopy(view, client)) return "failed";
   const [reply] = ofKind(legs, "wait-reply");
   return isQuiet(legs, view) || (reply && hasStopped(reply, view.at)) ? "stuck" : "now";
 }

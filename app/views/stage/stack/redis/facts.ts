@@ -14,8 +14,8 @@ import {
   type Takeover,
   type WaitView,
 } from "../../../../../engine/index.ts";
-import { mainThreadOf } from "../../../../../engine/lock-labs.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
+import { isInWait } from "../../../../shared/view/lock-facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 
 export const redisOf = (view: Mirror): RedisView => present(view.redis, "a run on Redis");
@@ -74,8 +74,8 @@ export function isConfirmed(view: Mirror, client: ProcessId | null | undefined):
   return (waitOf(view, client)?.result?.count ?? -1) >= replicasAwaited(view);
 }
 
-/** Whether a client has been told OK, and may not begin until WAIT has answered. */
-export const isInWait = (client: LabClientView): boolean => mainThreadOf(client)?.step === "wait";
+export const isWaitingForCopy = ({ lab }: Mirror, client: LabClientView): boolean =>
+  lab !== null && isInWait(lab, client);
 
 /** The servers that still act as a primary, although another has been promoted since. */
 export function replacedPrimaries(view: Mirror): ProcessId[] {

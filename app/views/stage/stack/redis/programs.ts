@@ -9,7 +9,7 @@ import type { Trouble } from "../card-models.ts";
 import { quietSpan } from "../chain.ts";
 import { type ProgramWords, REQUEST_MESSAGES } from "../next-request.ts";
 import { setbackTrouble } from "../setback.ts";
-import { isInWait, keyOn, replacedPrimaries, replicasAwaited, waitOf } from "./facts.ts";
+import { isWaitingForCopy, keyOn, replacedPrimaries, replicasAwaited, waitOf } from "./facts.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -30,7 +30,6 @@ const MESSAGES = defineMessages({
       "No copy",
     ],
     noResult: ["its WAIT got no result", "WAIT failed", "Failed"],
-    inWait: "It has its OK, and is blocked in WAIT.",
     blocked: ["Blocked in WAIT", "In WAIT"],
     onReplaced: (id: string) => [
       `No. Its key is on ${id}, a replaced primary`,
@@ -56,7 +55,6 @@ const MESSAGES = defineMessages({
       `WAIT：${count}/${awaited}`,
     ],
     noResult: ["它的 WAIT 没有得到结果", "WAIT 失败", "失败"],
-    inWait: "它已得到 OK，正阻塞在 WAIT 上。",
     blocked: ["阻塞在 WAIT", "WAIT 中"],
     onReplaced: (id) => [`否，键在已被取代的主节点 ${id} 上`, `否，${id} 已被取代`, "否"],
   },
@@ -95,9 +93,9 @@ export function redisTrouble(view: Mirror, client: LabClientView, lang: Lang): T
   const wait = waitOf(view, id);
   const replaced = replacedPrimaries(view).find((server) => keyOn(view, server)?.value === identity);
   if (standing === "stale-holder" && replaced !== undefined) return { denial: messages.onReplaced(replaced) };
-  if (isInWait(client)) {
+  if (isWaitingForCopy(view, client)) {
     const isBlocked = wait !== undefined && view.at >= wait.sentAt + quietSpan(view);
-    return { sentence: messages.inWait, short: isBlocked ? messages.blocked : [] };
+    return { short: isBlocked ? messages.blocked : [] };
   }
   return setbackTrouble(view, client, lang, ({ at, wasWorking, ending }) => {
     if (wasWorking) return ending === "expired" ? messages.expired : messages.gone;
