@@ -22,7 +22,7 @@ export const enRest = {
   "field.hintIndex": "Hint index",
   "field.part": "Part",
 
-  "note.disk-slow": "The disk of {process} is slow: its next write takes up to {ms} ms.",
+  "note.disk-slow": "The disk of {process} is slow: each write takes up to {ms} ms.",
   "note.disk-changed": "The disk of {process} is fast: a write takes up to {ms} ms.",
   "note.disk-waits": "{process} waits {ms} ms for its disk.",
   "note.link-slow": "The link from {from} to {to} is slow: a message takes up to {ms} ms.",

@@ -61,7 +61,7 @@ const zhRaft = {
   "log.kind.no-op": "新领导者的空条目",
   "log.kind.config": "成员变更 {label}",
 
-  "note.disk-slow": "{process} 的磁盘变慢了：下一次写入最多需要 {ms} 毫秒。",
+  "note.disk-slow": "{process} 的磁盘变慢了：每次写入最多需要 {ms} 毫秒。",
   "note.disk-changed": "{process} 的磁盘速度正常：一次写入最多需要 {ms} 毫秒。",
   "note.disk-waits": "{process} 要等磁盘 {ms} 毫秒。",
   "note.link-slow": "从 {from} 到 {to} 的链路变慢了：一条消息最多需要 {ms} 毫秒。",

@@ -60,6 +60,7 @@ export type Standing =
 /** A client's state at the moment when it gave up waiting for the lock, or gave up a lock that it thought it had. */
 export interface Setback {
   readonly at: Micros;
+  /** It had got the lock. A renewal may fail while it is already releasing that. */
   readonly wasWorking: boolean;
   /** Its own deadline had passed. */
   readonly wasLate: boolean;

@@ -89,7 +89,7 @@ function endAttempt(now: TrackedClient["now"]): void {
 function setbackOf({ state, deadline, loss }: LabClientView, at: Micros): Setback {
   return {
     at,
-    wasWorking: state === "working",
+    wasWorking: state === "working" || state === "releasing",
     wasLate: deadline !== null && deadline <= at,
     ...(loss && { ending: loss.ending }),
   };

@@ -54,6 +54,8 @@ export interface Takeover {
   readonly from: ProcessId | null;
   readonly to: ProcessId;
   readonly isPromotion: boolean;
+  /** The server that the sentinel took for the primary until then. Null for the first server. */
+  readonly watched: ProcessId | null;
   /** The last write that each of the two had. */
   readonly before: RedisWrite | null;
   readonly after: RedisWrite | null;

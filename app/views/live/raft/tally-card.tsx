@@ -17,7 +17,16 @@ import {
   type Traffic,
 } from "../../stage/raft/tally.ts";
 
-const SIGNS = { self: "✓", granted: "✓", "in-flight": "…", denied: "✕", ignored: "", "no-reply": "" } as const;
+const SIGNS = {
+  self: "✓",
+  granted: "✓",
+  saving: "…",
+  "in-flight": "…",
+  unasked: "",
+  denied: "✕",
+  ignored: "",
+  "no-reply": "",
+} as const;
 /** With more voters than this, the slots are too narrow for captions. */
 const CAPTIONED_MAX = 5;
 

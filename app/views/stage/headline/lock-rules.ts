@@ -162,9 +162,11 @@ export function expiredHolder({ view, lab, language, summary }: LockFacts): Head
   const who = clientName(holder.id);
   const [next] = summary.waiters;
   const entry = pendingRevocation(view);
+  // Between the commit and the deletion, the leader has long noticed.
+  const unproposed = lease?.state === "expiring" ? "" : messages.unnoticed;
   return {
     title: messages.expired(who) + (next === undefined ? "" : messages.mustWait(clientName(next))),
-    detail: entry === undefined ? messages.unnoticed : messages.revoking(who, entry.index),
+    detail: entry === undefined ? unproposed : messages.revoking(who, entry.index),
     event: messages.expired(who),
   };
 }

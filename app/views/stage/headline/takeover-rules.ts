@@ -18,7 +18,7 @@ const MESSAGES = defineMessages({
     restarted: (id: string) => `${id} has restarted.`,
     free: "The lock was free, so there was no key to lose.",
     kept: "The copy had arrived in time. Nothing made sure of that.",
-    keptOld: (id: string, key: string) => `${id} took over with ${key}.`,
+    carried: (id: string, key: string) => `${id} took over with ${key}.`,
     keptConfirmed: (key: string) => `WAIT had made sure that a replica had ${key}.`,
     keptUnconfirmed: (id: string, key: string) => `${id} has ${key}, but WAIT had not confirmed that.`,
     outdated: (id: string, key: string) => `${id} took over with ${key}, which the old primary no longer had.`,
@@ -37,7 +37,7 @@ const MESSAGES = defineMessages({
     restarted: (id) => `${id} 已重启。`,
     free: "当时锁是空闲的，所以没有键可丢。",
     kept: "复制及时送达了，但这没有任何保证。",
-    keptOld: (id, key) => `${id} 接替时还留着 ${key}。`,
+    carried: (id, key) => `${id} 接替时还留着 ${key}。`,
     keptConfirmed: (key) => `WAIT 已确保有副本收到 ${key}。`,
     keptUnconfirmed: (id, key) => `${id} 有 ${key}，但 WAIT 当时还没有确认。`,
     outdated: (id, key) => `${id} 接替时还留着 ${key}，而旧主节点已经没有它了。`,
@@ -69,7 +69,9 @@ function inheritanceText(view: Mirror, takeover: Takeover, lang: Lang): string {
   if (is === "forgot" || (is === "lost" && isRestart(takeover))) return messages.forgot(id, key);
   if (isRestart(takeover)) return messages.reloaded(id, key);
   if (is === "outdated") return messages.outdated(id, key);
-  if (is === "kept" && !usesWait) return isOld ? messages.keptOld(id, key) : messages.kept;
+  // A server that is promoted again has needed no copy of its own key.
+  if (is === "kept" && (isOld || takeover.from === id)) return messages.carried(id, key);
+  if (is === "kept" && !usesWait) return messages.kept;
   if (is === "kept") return isConfirmed(view, owner) ? messages.keptConfirmed(key) : messages.keptUnconfirmed(id, key);
   if (!usesWait) return messages.lost(id, key);
   return isConfirmed(view, owner)

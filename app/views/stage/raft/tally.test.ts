@@ -58,7 +58,7 @@ it("a pre-vote that is ignored because of the leader's lease says so", async () 
   const settings = { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] } as const;
   const { candidacy, sentences } = await play({ type: "settings", settings }, { type: "time-out", process: N1 }, 850);
   expect(candidacy).toMatchObject({ candidate: N1, term: 2, pre: true });
-  expect(sentences.join()).toContain("ignored the request: the leader, n5, was heard from");
+  expect(sentences.join()).toContain("ignored the request: n5 had been heard from as the leader");
 });
 
 it("an election that CheckQuorum made the voters ignore is still explained during the next one", async () => {
@@ -108,4 +108,18 @@ it("of two rivals, the tally shows the one with more votes, and then the winner"
   ] as const;
   expect((await play(...steps, 820)).candidacy).toMatchObject({ candidate: N2, outcome: "open" });
   expect((await play(...steps, 860)).candidacy).toMatchObject({ candidate: N2, outcome: "won" });
+});
+
+it("a candidate that is still saving its own vote has asked nobody", async () => {
+  const quality = { ...DEFAULT_CONFIG.disk, fsyncMin: 4_000 * MS, fsyncMax: 4_000 * MS };
+  const { states } = await play({ type: "disk", process: N1, quality }, { type: "time-out", process: N1 }, 900);
+  expect(states).toEqual(["saving", "unasked", "unasked", "unasked", "unasked"]);
+});
+
+it("a campaign for an old term does not displace the election that a majority has heard of", async () => {
+  const { candidacy: won } = await play();
+  const current = { ...won, id: 1, term: 8, from: 10, to: null, outcome: "open" } as const;
+  const late = { ...current, id: 2, candidate: N1, term: 4, from: 20, votes: {} };
+  expect(latestElection([current, late])).toEqual([current]);
+  expect(latestElection([{ ...current, votes: {} }, late])).toEqual([late]);
 });

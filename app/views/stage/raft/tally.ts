@@ -15,7 +15,7 @@ import { labelOf, type Labels } from "../../../shared/link/labels.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** In display order, so that the granted votes fill the tally towards the majority line. */
-const STATES = ["self", "granted", "in-flight", "denied", "ignored", "no-reply"] as const;
+const STATES = ["self", "saving", "granted", "in-flight", "denied", "ignored", "no-reply", "unasked"] as const;
 type SlotState = (typeof STATES)[number];
 
 export interface Traffic {
@@ -30,8 +30,10 @@ export const isInVain = ({ pre, term }: Candidacy, all: readonly Candidacy[]): b
 /** The latest candidacy of each candidate in the latest election, with the most relevant first. */
 export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] {
   // A member can time out just after another has started a higher term. That election, not the later one, decides.
+  const isHeard = ({ votes, halves: [voters = []] }: Candidacy): boolean =>
+    Object.keys(votes).length >= majority(voters.length);
   const isOvertaken = ({ term, from }: Candidacy): boolean =>
-    all.some((other) => other.term > term && other.outcome === "won" && !other.pre && (other.to ?? from) >= from);
+    all.some((other) => other.term > term && !other.pre && (other.to ?? from) >= from && isHeard(other));
   const last = all.findLast((one) => !isOvertaken(one) && !isInVain(one, all));
   // A pre-vote makes nobody a candidate.
   const inTerm = all.filter(({ term }) => term === last?.term);
@@ -39,15 +41,18 @@ export function latestElection(all: readonly Candidacy[]): readonly Candidacy[] 
     (one) => !one.pre || (one === last && !isInVain(one, all)) || inTerm.every(({ pre }) => pre),
   );
   const latest = new Map(rivals.map((one) => [one.candidate, one]));
-  const rank = ({ outcome, pre }: Candidacy): number => (outcome === "won" && !pre ? 2 : outcome === "open" ? 1 : 0);
+  const rank = ({ outcome, pre, to }: Candidacy): number =>
+    outcome === "won" && !pre ? 3 : outcome === "open" ? 2 : Number((to ?? 0) >= (last?.from ?? 0));
   const grantedTo = ({ votes }: Candidacy): number =>
     Object.values(votes).filter(({ answer }) => answer === "granted").length;
   return [...latest.values()].toSorted((a, b) => rank(b) - rank(a) || grantedTo(b) - grantedTo(a) || a.id - b.id);
 }
 
-function slotState({ candidate, outcome, votes, term }: Candidacy, id: ProcessId, view: Traffic): SlotState {
+function slotState({ candidate, outcome, votes, term, pre }: Candidacy, id: ProcessId, view: Traffic): SlotState {
   const vote = votes[id];
-  if (id === candidate) return vote?.counted === true || outcome !== "open" ? "self" : "in-flight";
+  // A candidate asks for votes only once its own is on disk.
+  const hasSaved = votes[candidate]?.counted === true;
+  if (id === candidate) return hasSaved || outcome !== "open" ? "self" : "saving";
   if (vote?.answer === "denied" || vote?.answer === "ignored") return vote.answer;
   if (vote?.counted === true) return "granted";
   for (const flight of view.flights.values()) {
@@ -56,7 +61,7 @@ function slotState({ candidate, outcome, votes, term }: Candidacy, id: ProcessId
     const isReply = flight.kind === "vote-granted" && flight.from === id && flight.to === candidate;
     if (isRequest || isReply) return "in-flight";
   }
-  if (vote?.answer !== "granted") return "no-reply";
+  if (vote?.answer !== "granted") return hasSaved || pre ? "no-reply" : "unasked";
   // A winner stops counting at the majority. Until then, a voter replies only once its vote is on disk.
   if (outcome === "won") return "granted";
   return outcome === "open" && (view.members.get(id)?.fsyncs ?? 0) > 0 ? "in-flight" : "no-reply";

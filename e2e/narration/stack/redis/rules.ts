@@ -234,7 +234,8 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     /WAIT had confirmed (\w)’s key on another replica, but (n\d) took over without it/,
     (facts, who, id) => isConfirmed(facts, who) && lacked(facts, id, `${who}’s key`),
   ],
-  [/(n\d) took over with (\w’s old key)(?:, which the old primary no longer had)?/, keptOld],
+  [/(n\d) took over with (\w’s old key), which the old primary no longer had/, keptOld],
+  [/(n\d) took over with (\w’s (?:old )?key)/, has],
   [
     /The lock was free, so there was no key to lose/,
     (facts) =>

@@ -99,13 +99,17 @@ export class RedisTruth extends Truth {
     return this.commands.findLast((one) => one.who === who && one.args[0] === "WAIT" && this.isOfAttempt(who, one.at));
   }
 
-  /** Whether another server has had the same change. A replica that lacks the key applies a deletion in silence. */
-  isCopied({ server, at, value, expireAt }: TrueChange): boolean {
+  /**
+   * Whether another server has had the same change. A replica does not report a deletion if it lacks the key, or if the
+   * same command has set the key again.
+   */
+  isCopied(change: TrueChange): boolean {
+    const { server, at, value, expireAt } = change;
     const isSame = (one: TrueChange): boolean => one.value === value && one.expireAt === expireAt;
-    return (
-      this.changes.some((one) => one.server !== server && one.at > at && isSame(one)) ||
-      (value === undefined && [...this.#emptyAt].some(([id, time]) => id !== server && time > at))
-    );
+    if (this.changes.some((one) => one.server !== server && one.at > at && isSame(one))) return true;
+    if (value !== undefined) return false;
+    const next = this.changes.find((one) => one.server === server && one.at === at && one.value !== undefined);
+    return next ? this.isCopied(next) : [...this.#emptyAt].some(([id, time]) => id !== server && time > at);
   }
 
   /** Whether the client's limit on waiting for the lock has passed in its present attempt. */

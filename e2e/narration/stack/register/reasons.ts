@@ -43,7 +43,7 @@ const RULES: readonly ReasonRule[] = [
   [/^voted no: it has already voted, or knows a leader/, ({ why }) => why?.rule === "one-vote-a-term"],
   [/^ignored the request: it still acted as the leader/, (answer) => follows(answer, answer.voter)],
   [
-    /^ignored the request: (?:the leader, )?(n\d),? (?:was|had been) heard from/,
+    /^ignored the request: (n\d) had been heard from/,
     (answer, truth, id) => follows(answer, id) && answer.silence <= truth.electionTimeout,
   ],
   [

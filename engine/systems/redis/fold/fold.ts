@@ -187,6 +187,7 @@ export class RedisFold extends StackFold<RedisView> {
       from,
       to,
       isPromotion: why === "replicaof" || event.type === "sentinel-switch",
+      watched: event.type === "sentinel-switch" ? event.from : (this.#monitors.get(this.#sentinel.id)?.primary ?? null),
       before,
       beforeRestart,
       after: this.#histories.lastOn(to),

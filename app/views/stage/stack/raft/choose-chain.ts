@@ -4,7 +4,17 @@ import { cellAt } from "../../../../shared/view/entries.ts";
 import { votersIn } from "../../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { type Chain, currentStep, isPending, lastMove, LINGERS, ofKind, quietSpan } from "../chain.ts";
+import {
+  type Chain,
+  currentStep,
+  hasArrived,
+  isPending,
+  lastMove,
+  LINGERS,
+  ofKind,
+  quietSpan,
+  wakingLegs,
+} from "../chain.ts";
 import { legsOf } from "../hops.ts";
 import { catchUpChain, electionChain } from "./chains.ts";
 
@@ -77,7 +87,10 @@ function justCutOff({ view, notable }: Causes): Chain | undefined {
 function openElection({ view, campaigns }: Causes): Chain | null {
   const { leader, hasQuorum, since } = view.status;
   if (leader !== null || !hasQuorum || (since === 0 && view.register === null)) return null;
-  return electionChain(view, leadingCampaign(campaigns.filter((legs) => lastMove(legs) >= since)));
+  return electionChain(
+    view,
+    leadingCampaign(campaigns.filter((legs) => lastMove(legs) >= since && !isOutdated(legs, view))),
+  );
 }
 
 function endingElection({ view, notable }: Causes): Chain | undefined {
@@ -93,7 +106,9 @@ function oldestGoing({ view, notable }: Causes): Chain | undefined {
 }
 
 function lastCommand({ view, typed }: Causes): Chain | null {
-  return typed === null || isBeforeLastAction(typed, view) ? null : typed;
+  if (typed === null || isBeforeLastAction(typed, view)) return null;
+  // A change of leader has had steps of its own since.
+  return currentStep(typed) === undefined && lastMove(typed.legs) < view.status.since ? null : typed;
 }
 
 function justEnded({ view, notable, writes }: Causes): Chain | null {
@@ -120,13 +135,24 @@ function isBeforeLastAction(chain: Chain, view: Mirror): boolean {
   return state === undefined && endOf(chain, view) <= lastActionAt(view);
 }
 
-/** A member that was paused, or has a slow disk, answers long after an election is over. That must not revive its steps. */
+/** A member that was paused, or has a slow disk, answers long after a chain is done. That must not revive its steps. */
 function endOf(chain: Chain, view: Mirror): Micros {
   const { kind, legs } = chain;
-  const acks = ofKind(legs, "ack").map((leg) => lastMove([leg]));
-  const committedAt = acks.sort((a, b) => a - b)[Math.floor(votersIn(view) / 2) - 1];
-  const isOver = kind === "election" && currentStep(chain) === undefined && committedAt !== undefined;
-  return Math.min(lastMove(legs), isOver ? committedAt + quietSpan(view) : Infinity);
+  if (currentStep(chain) !== undefined || kind === "catch-up" || kind === "read") return lastMove(legs);
+  const arrivals = (some: readonly Leg[]): Micros[] =>
+    some.flatMap((leg) => (hasArrived(leg, view.at) ? lastMove([leg]) : [])).sort((a, b) => a - b);
+  const committedAt = arrivals(ofKind(legs, "ack"))[Math.floor(votersIn(view) / 2) - 1] ?? Infinity;
+  const firsts = [ofKind(legs, "apply"), wakingLegs(legs), ofKind(legs, "answer")].map(
+    (some) => arrivals(some)[0] ?? 0,
+  );
+  return Math.min(lastMove(legs), Math.max(committedAt, ...firsts) + quietSpan(view));
+}
+
+/** A member that comes back from a partition may campaign for an old term, until it hears of the current one. */
+function isOutdated([first]: readonly Leg[], { members, candidacies }: Mirror): boolean {
+  const term = (first && members.get(first.from)?.term) ?? 0;
+  const hasMovedOn = first?.cause?.is === "campaign" && first.cause.term < term;
+  return hasMovedOn && candidacies.some((one) => one.outcome === "open" && one.term === term);
 }
 
 /** A member that is cut off campaigns in vain, and a late pre-vote does not stop an election that has begun. */

@@ -133,7 +133,8 @@ function waitText(state: ChainStep["state"], client: ProcessId, view: Mirror, la
 function failoverText({ name }: ChainStep, { legs }: Chain, view: Mirror, lang: Lang): string {
   const messages = MESSAGES[lang];
   const takeover = primaryFault(view) === null ? lastTakeover(view) : undefined;
-  if (name === "silence") return messages.silence(takeover?.from ?? primaryOf(view));
+  if (name === "silence")
+    return messages.silence(takeover ? (takeover.watched ?? view.memberIds[0] ?? "") : primaryOf(view));
   if (name === "timer") return messages.waits((sentinelOf(view)?.waits ?? 0) / SECOND);
   if (name === "promotes") return messages.promotes(takeover?.to ?? legs[0]?.to);
   if (takeover === undefined) return messages.undecided;
