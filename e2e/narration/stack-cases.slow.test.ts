@@ -62,6 +62,18 @@ it.each([
     `${SET_NX}; at 1; cut n1 n2 s1; at 18`,
     ["A’s stamp: No. Its key is on n1, a replaced primary", "B and C still ask n1, the replaced primary"],
   ],
+  [`${SET_NX}; at 1; crash n1; at 3; restart n1; at 4.5`, ["n1 and n2 each act as the primary"]],
+  [`${WAIT_ON_THREE}; at 1; crash n1; at 3`, ["WAIT had made sure only that some replica had it"]],
+  [`${WAIT}; at 1; crash n2; at 9`, ["A: I give up."]],
+  [
+    `${ZNODES}; at 1; crash A; at 2; restart A; at 10`,
+    ["A’s old session has expired", "done: A’s old znode is deleted"],
+  ],
+  [
+    "run program=etcd-fair-mended; at 1; crash A; restart A; at 10",
+    [/^A’s old lease has expired/, "done: A’s old key is deleted"],
+  ],
+  [`${SET_NX}; at 1; crash A; restart A; at 9`, ["A’s old key has expired"]],
   [`${SET_NX}; at 1; before-copy; at 12`, ["The old primary said OK to A before n2 had the key"]],
   [`${SET_NX}; at 1; crash n1; at 3; crash s1; restart n1; restart s1; at 8`, ["n1 is replica"]],
   [

@@ -151,7 +151,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "t2 puts a = “1” and changes 1 more key",
       "t2 deletes a",
       "t2 wrote b",
-      "It was the first write after t2’s lease expired",
+      "It was the first write to that key after t2’s lease expired",
       "That is revision 3",
       "The store is at revision 1",
       "That is revision 2. Watch events went to t2",

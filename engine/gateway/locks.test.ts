@@ -27,7 +27,7 @@ it("without a recognised lock, the report and the page say whose lease expired, 
   for (const key of ["counter", "other"]) await test.ask(2, "KV/Put", { key });
   const sentences = [
     "A’s lease expired. etcd deleted worker in revision 3.",
-    "B wrote counter. It was the first write after A’s lease expired.",
+    "B wrote counter. It was the first write to that key after A’s lease expired.",
   ];
   expect(test.notices.map((notice) => describeExpiry(notice as never))).toEqual(sentences);
   const { account } = accountIn(replayed(test.run.record).keyframe());

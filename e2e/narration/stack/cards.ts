@@ -37,10 +37,14 @@ export function waiters({ shown: { cards }, truth, queue }: Moment): Claim[] {
 /** A stamp that gives the reason for a setback stands for the sentence in its card's description. */
 export function setbacks<Known extends Truth>(rules: readonly Rule<Known>[]): (moment: Moment<Known>) => Claim[] {
   return ({ shown: { cards }, ...facts }) =>
-    cards.flatMap(({ name, card: { text } }): Claim[] => {
+    cards.flatMap(({ name, says: [says], card: { text } }): Claim[] => {
+      const hasHeld = facts.truth.isOfAttempt(name, facts.truth.believedAt.get(name));
+      // Between two attempts, a card keeps its last words.
+      const isOver = facts.truth.gaveUpAt.has(name) && (says === "I lost the lock." || says === "I give up.");
+      const ofWords: Claim[] = isOver ? [[`${name}: ${says}`, hasHeld === (says === "I lost the lock.")]] : [];
       const [, sentence] = /^(\w (?:gave up|let go of the lock): .+|.+ no longer queued)\.$/.exec(text[1]) ?? [];
-      if (sentence === undefined) return [];
-      return [[`${name}’s card: ${sentence}`, isTrue(sentence, { ...facts, line: sentence }, rules)]];
+      if (sentence === undefined) return ofWords;
+      return [...ofWords, [`${name}’s card: ${sentence}`, isTrue(sentence, { ...facts, line: sentence }, rules)]];
     });
 }
 

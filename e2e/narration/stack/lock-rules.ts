@@ -120,7 +120,13 @@ export const LOCK_RULES: readonly Rule[] = [
   [new RegExp(`${NAMES} (?:is|are) waiting`), (facts, all) => listed(all).every((who) => wantsLock(facts, who))],
   [/(\d+) clients are (?:waiting|queued)/, (facts, count) => waitersOf(facts).length === Number(count)],
   [/(\w) must wait for Raft/, (facts, who) => wantsLock(facts, who) && hasRunOut(facts, facts.queue[0]?.owner ?? "")],
-  [/(\w)’s lease has expired/, hasRunOut],
+  [
+    /(\w)’s (old )?lease has expired/,
+    (facts, who, old) => {
+      const lease = facts.truth.leader?.keys.find(({ key }) => key === facts.queue[0]?.key)?.lease ?? "";
+      return hasRunOut(facts, who) && facts.truth.isOldLease(who, lease) === (old !== "");
+    },
+  ],
   [
     /(\w)’s lease has expired, so it is no longer queued/,
     (facts, who) => hasLapsed(facts, who) && facts.truth.hasExpired(who),

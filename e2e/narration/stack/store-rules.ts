@@ -39,10 +39,13 @@ function endedLeases({ truth }: Facts, who: string): Applied[] {
   return latestApplied(truth).filter(({ ended }) => truth.leaseOwners.get(ended ?? "") === letterOf(who));
 }
 
-/** Whether the revision before the latest was made by the expiry of this client's lease. */
+/** Whether the change before the latest of one of the keys just written was the expiry of this client's lease. */
 function followsExpiry({ truth }: Facts, who: string): boolean {
-  const { ended = null } = [...truth.applied.values()].filter(({ changes }) => changes.length > 0).at(-2) ?? {};
-  return truth.expired.has(ended ?? "") && truth.leaseOwners.get(ended ?? "") === letterOf(who);
+  const writes = [...truth.applied.values()].filter(({ changes }) => changes.length > 0);
+  return (writes.at(-1)?.changes ?? []).some(({ kv: { key } }) => {
+    const ended = writes.slice(0, -1).findLast(({ changes }) => changes.some(({ kv }) => kv.key === key))?.ended ?? "";
+    return truth.expired.has(ended) && truth.leaseOwners.get(ended) === letterOf(who);
+  });
 }
 
 /** The time that each lease of this client has left on the leader. It is negative once the lease has run out. */
@@ -114,7 +117,7 @@ export const STORE_RULES: readonly Rule[] = [
   rule(`${WHO} wrote (\\S+)`, (facts, who, key) =>
     appliedBy(facts, who).some(({ changes }) => changes.some(({ kv }) => kv.key === key)),
   ),
-  rule(`It was the first write after ${WHO}’s lease expired`, followsExpiry),
+  rule(`It was the first write to that key after ${WHO}’s lease expired`, followsExpiry),
   [/That is revision (\d+)/, ({ truth }, revision) => truth.history.at(-1)?.main === Number(revision)],
   [/The store is at revision (\d+)/, ({ truth }, revision) => (truth.history.at(-1)?.main ?? 1) === Number(revision)],
   [

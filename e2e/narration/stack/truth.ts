@@ -144,14 +144,15 @@ export class Truth extends RaftRecord {
     run.listener = (traced) => this.add(traced);
   }
 
+  /** Whether the client got this lease before its present attempt. */
+  isOldLease(who: string, lease: string): boolean {
+    const grant = [...this.applied.values()].find(({ granted }) => granted?.lease === lease);
+    return grant !== undefined && !this.isOfAttempt(who, this.appliedAt.get(grant.key));
+  }
+
   /** Whether a lease that the client got in its present attempt has expired. */
   hasExpired(who: string): boolean {
-    return [...this.applied.values()].some(
-      ({ key, granted }) =>
-        this.expired.has(granted?.lease ?? "") &&
-        this.askerOf(key) === who &&
-        this.isOfAttempt(who, this.appliedAt.get(key)),
-    );
+    return [...this.expired].some((lease) => this.leaseOwners.get(lease) === who && !this.isOldLease(who, lease));
   }
 
   /** Whether the store has ever had this key. */

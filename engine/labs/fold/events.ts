@@ -94,8 +94,9 @@ export class LockEvents {
     );
   }
 
-  onPromotion(process: ProcessId, at: Micros, event: number): void {
-    this.#add("became-primary", { process, at, event });
+  /** @param deciding another server, if this one is a former primary that has restarted */
+  onPromotion(process: ProcessId, deciding: ProcessId, at: Micros, event: number): void {
+    this.#add("became-primary", { process, at, event }, deciding === process ? {} : { replacedBy: deciding });
   }
 
   onClientEvent({ process, at, id, event }: TraceEvent, { standing }: LabClientView, holder: Hold | null): void {

@@ -320,7 +320,7 @@ describe("the account", () => {
     expect(test.tell({ kind: "delayed-request" })).toEqual([
       "A called Put on /n, and the request was delayed by 3 s.",
       "A’s lease expired. etcd deleted /lock in revision 3.",
-      "B wrote /lock. It was the first write after A’s lease expired.",
+      "B wrote /lock. It was the first write to that key after A’s lease expired.",
       "The delayed Put of A reached etcd.",
       "A changed /n after its lease had expired. The key had last been written by B.",
       "The command exited with code 1.",

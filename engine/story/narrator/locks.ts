@@ -155,8 +155,8 @@ export const LOCKS = {
     rank: "fault",
   }),
   "lock-expired"(event) {
-    const [what, whatZh] =
-      event.figures["used"] === 1 && event.account.subject === "lock" ? ["lock", "锁"] : ["lease", "租约"];
+    const lease = event.account.isEnsemble ? ["session", "会话"] : ["lease", "租约"];
+    const [what, whatZh] = event.figures["used"] === 1 && event.account.subject === "lock" ? ["lock", "锁"] : lease;
     return loss(event, [`${event.name}’s ${what} expires.`, `${event.name} 的${whatZh}过期了。`], expiryCause(event));
   },
   "lock-gone": (event) =>

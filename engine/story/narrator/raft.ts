@@ -97,7 +97,15 @@ export const RAFT = {
       related: [term === 1 ? "first-election" : "crash-the-leader"],
     };
   },
-  "became-primary"({ name, who, at, account, nameOf }) {
+  "became-primary"({ name, who, at, account, nameOf, figures: { replacedBy } }) {
+    if (replacedBy !== undefined)
+      return {
+        title: [`${name} starts as a primary again.`, `${name} 又以主节点的身份启动。`],
+        text: [`It does not know that ${replacedBy} has replaced it.`, `它不知道自己已被 ${replacedBy} 取代。`],
+        claims: [{ is: "primary", who }],
+        rank: "change",
+        related: ["redis-lock"],
+      };
     const holder = holdAt(account, at)?.client ?? null;
     return {
       title: [`${name} becomes the primary.`, `${name} 成为主节点。`],

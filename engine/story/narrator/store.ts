@@ -97,8 +97,8 @@ export const EXPIRIES = {
   "wrote-next": ({ name, figures: { key, after } }: Named): Narration => ({
     title: [`${name} wrote ${key}.`, `${name} 写入了 ${key}。`],
     text: [
-      `It was the first write after ${after === "" ? "the" : `${after}’s`} lease expired.`,
-      `这是${after === "" ? "" : ` ${after} 的`}租约过期后的第一次写入。`,
+      `It was the first write to that key after ${after === "" ? "the" : `${after}’s`} lease expired.`,
+      `这是${after === "" ? "" : ` ${after} 的`}租约过期后对这个键的第一次写入。`,
     ],
     rank: "change",
   }),

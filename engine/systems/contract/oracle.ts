@@ -43,6 +43,8 @@ export interface Oracle {
   whyGone(identity: string): LockLossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;
+  /** For systems with a primary: the one that decides, if several act as one. */
+  decidingServer?(): ProcessId;
   /** For labs that use a version check instead of a lock: the current row. */
   row?(): VersionedRow;
   /** For session-held locks: the sessions, which a connection pool may pass between clients. */

@@ -144,6 +144,10 @@ export class RedisOracle implements Oracle {
     );
   }
 
+  decidingServer(): ProcessId {
+    return this.#facts.primary;
+  }
+
   endsAt(now: Micros): Micros | null {
     // Redis deletes an expired key later, or never if it is down. No command sees the key after its expiry.
     if (this.#mode !== "timestamp") return this.queue(now)[0]?.expiresAt ?? null;

@@ -11,7 +11,7 @@ import { hasLock } from "../lock/card-model.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { comparisonSentence, failedComparisonOf } from "../stack/etcd/comparison.ts";
 import { type Chain, currentStep, isDeletion } from "../stack/chain.ts";
-import { holdersLease, pendingRevocation } from "../stack/etcd/revocation.ts";
+import { holdersLease, isOldLease, pendingRevocation } from "../stack/etcd/revocation.ts";
 import { legsOf } from "../stack/hops.ts";
 import { stateText } from "./lock-text.ts";
 import type { Facts, Headline, Rule } from "./rule.ts";
@@ -23,7 +23,7 @@ const MESSAGES = defineMessages({
     stillHolds: (who: string) => ` ${who} still holds the lock.`,
     keyStays: (who: string) => ` ${who}’s key still blocks the lock.`,
     orphanStays: (who: string) => ` ${who}’s orphaned key blocks the lock.`,
-    expired: (who: string) => `${who}’s lease has expired.`,
+    expired: (who: string, isOld: boolean) => `${who}’s ${isOld ? "old " : ""}lease has expired.`,
     mustWait: (who: string) => ` ${who} must wait for Raft.`,
     handover: (who: string, next: string) => `${who} unlocks, and ${next} is next.`,
     twoLeaders: (id: string) => `Two leaders, and only ${id} can commit.`,
@@ -38,7 +38,7 @@ const MESSAGES = defineMessages({
     stillHolds: (who) => `${who} 仍然持有锁。`,
     keyStays: (who) => `${who} 的键仍然占着锁。`,
     orphanStays: (who) => `${who} 遗留的键占着锁。`,
-    expired: (who) => `${who} 的租约已到期。`,
+    expired: (who, isOld) => `${who} 的${isOld ? "旧" : ""}租约已到期。`,
     mustWait: (who) => `${who} 必须等待 Raft。`,
     handover: (who, next) => `${who} 解锁，下一个是 ${next}。`,
     twoLeaders: (id) => `两个领导者，只有 ${id} 能提交。`,
@@ -129,7 +129,9 @@ export function isStillNews({ view, lab }: LockFacts, at: Micros, client?: Proce
   const askedAt = lab.clients.find(({ id }) => id === client)?.askedAt;
   const changedAt = lab.held.map(({ from, to }) => to ?? from);
   const toldAt = legsOf(view).findLast(beginsSteps)?.start;
-  return Math.max(lastActionAt(view), lab.setbackAt ?? 0, askedAt ?? 0, toldAt ?? 0, ...changedAt) <= at;
+  // Only a member of a Raft cluster leaves a note when it restarts.
+  const repairedAt = Array.from(view.spans.values(), ({ kind, to }) => (kind === "down" ? (to ?? 0) : 0));
+  return Math.max(lastActionAt(view), ...repairedAt, lab.setbackAt ?? 0, askedAt ?? 0, toldAt ?? 0, ...changedAt) <= at;
 }
 
 /** Whether these are the steps of an election, or of a write that an election has cost. */
@@ -160,14 +162,15 @@ export function expiredHolder({ view, lab, language, summary }: LockFacts): Head
   const hasExpired = lease?.state === "expiring" || (lease?.expiresAt ?? Infinity) <= view.at;
   if (holder === undefined || !hasExpired) return null;
   const who = clientName(holder.id);
+  const event = messages.expired(who, isOldLease(view, lease));
   const [next] = summary.waiters;
   const entry = pendingRevocation(view);
   // Between the commit and the deletion, the leader has long noticed.
   const unproposed = lease?.state === "expiring" ? "" : messages.unnoticed;
   return {
-    title: messages.expired(who) + (next === undefined ? "" : messages.mustWait(clientName(next))),
+    title: event + (next === undefined ? "" : messages.mustWait(clientName(next))),
     detail: entry === undefined ? unproposed : messages.revoking(who, entry.index),
-    event: messages.expired(who),
+    event,
   };
 }
 

@@ -11,6 +11,7 @@ const HELD: LockSummary = {
   verdict: { is: "holder", id: A, isGranted: true },
   waiters: [B],
   areQueued: true,
+  awaited: 0,
   overlap: null,
   lost: 0,
   refused: 0,

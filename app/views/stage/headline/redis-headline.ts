@@ -16,8 +16,10 @@ import {
   primaryOf,
   replicasAwaited,
   serversAs,
+  whoseKey,
   writeOf,
 } from "../stack/redis/facts.ts";
+import { keyText } from "../stack/redis/messages.ts";
 import { redisTrouble } from "../stack/redis/programs.ts";
 import { factsOf, firstOf, type HeadlineOf } from "./choose.ts";
 import * as damage from "./damage-rules.ts";
@@ -52,8 +54,8 @@ const MESSAGES = defineMessages({
     gets: (who: string) => `${who} asks first, and gets the key.`,
     overwrites: (who: string) => `By ${who}’s clock, the key’s time has passed.`,
     unlocks: (who: string) => `${who} unlocks. No waiter is told.`,
-    deletesOther: (who: string, owner: string) => `${who} deletes ${owner}’s key.`,
-    expires: (who: string) => `${who}’s key has expired.`,
+    deletesOther: (who: string, key: string) => `${who} deletes ${key}.`,
+    expires: (key: string) => `${key} has expired.`,
   },
   zh: {
     faults: {
@@ -80,8 +82,8 @@ const MESSAGES = defineMessages({
     gets: (who) => `${who} 最先请求，拿到了键。`,
     overwrites: (who) => `按 ${who} 的时钟，键里的时间已过。`,
     unlocks: (who) => `${who} 解锁，等待者不会收到通知。`,
-    deletesOther: (who, owner) => `${who} 删除了 ${owner} 的键。`,
-    expires: (who) => `${who} 的键已到期。`,
+    deletesOther: (who, key) => `${who} 删除了 ${key}。`,
+    expires: (key) => `${key}已到期。`,
   },
 });
 
@@ -142,21 +144,21 @@ function command({ view, language, chain }: LockFacts, rest: () => Headline): He
     chain && (chain.kind === "expiry" || currentStep(chain)?.state === "now")
       ? commandTitle(view, chain, language.lang)
       : null;
-  return title === null ? null : { title, detail: rest().detail, topic: "lock" };
+  // During a beat, the lock's state is still that before the command.
+  return title === null ? null : { title, detail: view.isInBeat ? "" : rest().detail, topic: "lock" };
 }
 
 function commandTitle(view: Mirror, { kind, legs }: Chain, lang: Lang): string | null {
   const messages = MESSAGES[lang];
   const write = writeOf(view, legs);
   const who = letterOf(legs[0]?.from);
+  const key = keyText(whoseKey(view, write), lang);
   const { intent, name } = commandOf(legs) ?? {};
   if (legs[0]?.to !== primaryOf(view)) return null;
   if (view.lab?.clients.some((client) => client.id === legs[0]?.from && isWaitingForCopy(view, client))) return null;
-  if (kind === "expiry") return messages.expires(letterOf(write?.owner));
+  if (kind === "expiry") return messages.expires(key);
   if (intent === "release")
-    return write && write.owner !== write.command?.client
-      ? messages.deletesOther(who, letterOf(write.owner))
-      : messages.unlocks(who);
+    return write && write.owner !== write.command?.client ? messages.deletesOther(who, key) : messages.unlocks(who);
   if (name === "GETSET") return messages.overwrites(who);
   return name?.endsWith("NX") ? (write ? messages.gets : messages.asks)(who) : null;
 }

@@ -5,7 +5,15 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { LOCK_MESSAGES } from "../lock/messages.ts";
 import { letterOf } from "../stack/client-model.ts";
-import { inheritance, isConfirmed, keyOn, lastTakeover, primaryFault, replicasAwaited } from "../stack/redis/facts.ts";
+import {
+  inheritance,
+  isConfirmed,
+  keyOn,
+  lastTakeover,
+  primaryFault,
+  replicasAwaited,
+  waitOf,
+} from "../stack/redis/facts.ts";
 import { keyText } from "../stack/redis/messages.ts";
 import { holderRemark, isStillNews, type LockFacts } from "./lock-rules.ts";
 import { stateText } from "./lock-text.ts";
@@ -20,6 +28,7 @@ const MESSAGES = defineMessages({
     kept: "The copy had arrived in time. Nothing made sure of that.",
     carried: (id: string, key: string) => `${id} took over with ${key}.`,
     keptConfirmed: (key: string) => `WAIT had made sure that a replica had ${key}.`,
+    keptBySome: (id: string, key: string) => `${id} has ${key}. WAIT had made sure only that some replica had it.`,
     keptUnconfirmed: (id: string, key: string) => `${id} has ${key}, but WAIT had not confirmed that.`,
     outdated: (id: string, key: string) => `${id} took over with ${key}, which the old primary no longer had.`,
     lost: (id: string, key: string) => `The old primary had ${key}, but ${id} took over without it.`,
@@ -39,6 +48,7 @@ const MESSAGES = defineMessages({
     kept: "复制及时送达了，但这没有任何保证。",
     carried: (id, key) => `${id} 接替时还留着 ${key}。`,
     keptConfirmed: (key) => `WAIT 已确保有副本收到 ${key}。`,
+    keptBySome: (id, key) => `${id} 有 ${key}。WAIT 只保证了某个副本收到它。`,
     keptUnconfirmed: (id, key) => `${id} 有 ${key}，但 WAIT 当时还没有确认。`,
     outdated: (id, key) => `${id} 接替时还留着 ${key}，而旧主节点已经没有它了。`,
     lost: (id, key) => `旧主节点有 ${key}，${id} 接替时却没有。`,
@@ -72,7 +82,10 @@ function inheritanceText(view: Mirror, takeover: Takeover, lang: Lang): string {
   // A server that is promoted again has needed no copy of its own key.
   if (is === "kept" && (isOld || takeover.from === id)) return messages.carried(id, key);
   if (is === "kept" && !usesWait) return messages.kept;
-  if (is === "kept") return isConfirmed(view, owner) ? messages.keptConfirmed(key) : messages.keptUnconfirmed(id, key);
+  if (is === "kept" && !isConfirmed(view, owner)) return messages.keptUnconfirmed(id, key);
+  // WAIT counts replicas, and does not say which. So the promoted one is among them for certain only if all are.
+  const hasAll = waitOf(view, owner)?.result?.count === view.memberIds.length - 1;
+  if (is === "kept") return hasAll ? messages.keptConfirmed(key) : messages.keptBySome(id, key);
   if (!usesWait) return messages.lost(id, key);
   return isConfirmed(view, owner)
     ? messages.lostConfirmed(id, key)

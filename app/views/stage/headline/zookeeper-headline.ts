@@ -4,7 +4,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import { everLed } from "../../../shared/view/facts.ts";
 import { letterOf } from "../stack/client-model.ts";
 import { hasChangedLeader } from "../stack/raft/choose-chain.ts";
-import { meaningOfChain, zooKeeperOf } from "../stack/zookeeper/entries.ts";
+import { isOfOldZnodes, meaningOfChain, zooKeeperOf } from "../stack/zookeeper/entries.ts";
 import { stoppedAtDisconnect, zooKeeperTrouble } from "../stack/zookeeper/programs.ts";
 import { queueNews } from "../waits/setbacks.ts";
 import { factsOf, firstOf, type HeadlineOf } from "./choose.ts";
@@ -33,7 +33,7 @@ const MESSAGES = defineMessages({
     newLeader: (id: string) => `${id} is the new leader.`,
     hasAll: "It has every committed znode, and restarts the sessions’ timers.",
     isFirst: (who: string) => ` ${who}’s znode is still first.`,
-    expired: (who: string) => `${who}’s session has expired.`,
+    expired: (who: string, isOld: boolean) => `${who}’s ${isOld ? "old " : ""}session has expired.`,
     throughLog: "Its znode is deleted once a majority has that in the log.",
     orphan: (who: string) => `${who}’s old znode blocks the lock`,
     dead: (who: string) => `${who} has crashed, but its znode blocks the lock`,
@@ -48,7 +48,7 @@ const MESSAGES = defineMessages({
     newLeader: (id) => `${id} 是新的领导者。`,
     hasAll: "它拥有所有已提交的 znode，并让各个会话重新计时。",
     isFirst: (who) => `${who} 的 znode 仍排第一。`,
-    expired: (who) => `${who} 的会话已到期。`,
+    expired: (who, isOld) => `${who} 的${isOld ? "旧" : ""}会话已到期。`,
     throughLog: "多数派把这件事写入日志之后，它的 znode 才被删除。",
     orphan: (who) => `${who} 遗留的 znode 占着锁`,
     dead: (who) => `${who} 已宕机，但它的 znode 占着锁`,
@@ -115,10 +115,11 @@ function changeOfLeader(facts: LockFacts): Headline | null {
 }
 
 function expiredSession({ view, language, chain }: LockFacts): Headline | null {
-  const { owner = null } =
-    chain?.kind === "expiry" && chain.entry?.stage !== "lost" ? meaningOfChain(view, chain.legs) : {};
+  if (chain?.kind !== "expiry" || chain.entry?.stage === "lost") return null;
+  const meaning = meaningOfChain(view, chain.legs);
+  if (meaning.owner === null) return null;
   const { expired, throughLog } = MESSAGES[language.lang];
-  return owner === null ? null : { title: expired(clientName(owner)), detail: throughLog };
+  return { title: expired(clientName(meaning.owner), isOfOldZnodes(view, meaning)), detail: throughLog };
 }
 
 function blockingZnode({ view, language, summary: { verdict } }: LockFacts): Headline | null {

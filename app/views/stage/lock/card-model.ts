@@ -63,7 +63,12 @@ export function cardModel(
     expired: (): string => no,
     nextInLine: rivals,
     notToldYet: isInWait(lab, client) ? own.inWait : base.notToldYet,
-    says: { ...base.says, ...(waits !== null && { waits }) },
+    // A client may give up before it has waited, if it gets no lease.
+    says: {
+      ...base.says,
+      ...(waits !== null && { waits }),
+      ...(client.setback?.wasWorking === false && { lost: base.lab.gaveUp }),
+    },
     lab: { ...base.lab, watches: (who: string): string => wakes(who, entry) },
   };
   const card = cardWith(strings);

@@ -10,7 +10,7 @@ import {
   SECOND,
   spansAt,
 } from "../../../../engine/index.ts";
-import { observedBy, type ProgramSnapshot, secondsLeft, servedBy } from "../../../../engine/replay.ts";
+import { observedBy, type ProgramSnapshot, secondsLeft } from "../../../../engine/replay.ts";
 import { observedText } from "../words/observed-text.ts";
 import type { Belief, CardModel, Saying } from "./model.ts";
 
@@ -77,10 +77,16 @@ function statementOf(strings: CardStrings, client: CardClient, account: Account,
   if (state === "releasing") return [says("done"), ""];
   if (state === "done") return [says("done"), stillHeld];
   if (state === "failed") return [other(lab.failed), stillHeld];
-  if (!servedBy({ account }, at).includes(id))
-    return [state === "working" ? says("nothing") : other(lab.gaveUp), stillHeld];
+  if (!hasHeldInTurn(account, id, at)) return [state === "working" ? says("nothing") : other(lab.gaveUp), stillHeld];
   const fate = account.writes.findLast((write) => write.client === id && write.at <= at)?.fate;
   return [says("lost"), fate === "refused" ? strings.writeRefused : fate === "stale" ? strings.tooLate : stillHeld];
+}
+
+/** Whether a client has thought that it held the lock since it last waited for it. */
+function hasHeldInTurn({ spans }: Account, id: ProcessId, at: Micros): boolean {
+  const own = spans.filter(({ process, from }) => process === id && from <= at);
+  const last = own.findLast(({ kind }) => kind === "waiting" || BELIEFS.includes(kind));
+  return last !== undefined && last.kind !== "waiting";
 }
 
 /** A client's last hold, unless the client has used it and has asked for the lock again since. */

@@ -12,6 +12,8 @@ interface Progress extends RaftProgress {
   /** The client that sent the request, or whose lease has expired. */
   readonly who: string | undefined;
   readonly applied: Applied | undefined;
+  /** It is the expiry of a lease from one of that client's earlier attempts. Undefined for any other chain. */
+  readonly isOld: boolean | undefined;
   /** The clients that the change has been sent to, as a watch event or as the answer to a call that waited. */
   readonly woken: readonly string[];
 }
@@ -27,19 +29,21 @@ function progressOf(truth: Truth, first: Leg | undefined): Progress {
   const unblocked = [...truth.calls.values()].flatMap(({ who, label, answeredAt = -1 }) =>
     /^(?:lock|campaign)/.test(label) && answeredAt >= appliedAt ? who : [],
   );
+  const lease = cause?.is === "expiry" ? String(BigInt(`0x${cause.lease}`)) : undefined;
+  const who = lease ? truth.leaseOwners.get(lease) : (call?.who ?? clientName(first?.from ?? ""));
   return {
     ...raftProgress(truth, first, entry),
     call,
-    who:
-      cause?.is === "expiry"
-        ? truth.leaseOwners.get(String(BigInt(`0x${cause.lease}`)))
-        : (call?.who ?? clientName(first?.from ?? "")),
+    isOld: lease ? truth.isOldLease(who ?? "", lease) : undefined,
+    who,
     applied,
     woken: [...new Set([...told, ...unblocked])],
   };
 }
 
 const isOwn = ({ who }: Progress, name: string): boolean => letterOf(name) === who;
+
+const isAgeRight = ({ isOld }: Progress, old: string | undefined): boolean => (isOld ?? !!old) === !!old;
 
 /** The client whose key the entry changes. Until it is applied, that is the client that asks. */
 function keyOwner({ truth, applied, who }: Progress): string | undefined {
@@ -66,15 +70,18 @@ const RULES = withRaftSteps<Progress>({
   exact: [
     [/(\w+) asks/, (progress, name) => given(isOwn(progress, name), !!progress.entry)],
     [
-      /the leader revokes (?:a|(\w+)’s) lease/,
-      (progress, name) => given(!name || isOwn(progress, name), !!progress.entry),
+      /the leader revokes (?:a|(\w+)’s) (old )?lease/,
+      (progress, name, old) => given((!name || isOwn(progress, name)) && isAgeRight(progress, old), !!progress.entry),
     ],
     [/(\w+) gets a lease/, (progress, name) => given(isOwn(progress, name), !!progress.applied?.granted)],
     [/the lease ends/, ({ applied }) => given(!applied?.changes.length, applied !== undefined)],
     [/nothing changes/, (progress) => given(changedNothing(progress), true)],
     [/the comparison decides/, ({ applied }) => given(applied === undefined, false)],
     [/(\w+)’s key joins the queue/, (progress, name) => changes(progress, false, name)],
-    [/(?:the|(\w+)’s) key is deleted/, (progress, name) => changes(progress, true, name)],
+    [
+      /(?:the|(\w+)’s) (old )?key is deleted/,
+      (progress, name, old) => (isAgeRight(progress, old) ? changes(progress, true, name) : null),
+    ],
     [/the key is written/, (progress) => changes(progress, false, undefined)],
     [
       /(\d+) keys change/,

@@ -50,8 +50,20 @@ const reachedReplicas = (facts: Known): string[] =>
 const canFailOver = (facts: Known): boolean => facts.truth.runs("s1") && reachedReplicas(facts).length > 0;
 export const wasPromoted = ({ truth }: Known, id: string): boolean =>
   truth.turns.findLast(({ server }) => server === id)?.what === "primary replicaof";
-const hasExpired = ({ truth }: Known, who: string): boolean =>
-  truth.changes.some(({ owner, why, at }) => owner === who && why === "expired" && truth.isRecent(at, SECOND));
+/** Whether the key that a change has deleted was from one of its client's earlier attempts. */
+export function wasOld(truth: RedisTruth, change: RedisTruth["changes"][number]): boolean {
+  const earlier = truth.changes.slice(0, truth.changes.indexOf(change));
+  return truth.isOld(earlier.findLast(({ server }) => server === change.server)?.value);
+}
+
+const hasExpired = ({ truth }: Known, who: string, old: string): boolean =>
+  truth.changes.some(
+    (one) =>
+      one.owner === who &&
+      one.why === "expired" &&
+      truth.isRecent(one.at, SECOND) &&
+      wasOld(truth, one) === (old !== ""),
+  );
 
 /** The servers' keys when this one was promoted, or else at each change of role since it last started. */
 function takeoversOf({ truth: { turns } }: Known, id: string): RedisTruth["turns"] {
@@ -220,7 +232,15 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     /The copy had arrived in time|Nothing made sure of that/,
     (facts) => waitsForNobody(facts) && [...facts.truth.askedAt.keys()].some((who) => keptBy(facts, who)),
   ],
-  [/WAIT had made sure that a replica had (\w)’s key/, (facts, who) => keptBy(facts, who) && isConfirmed(facts, who)],
+  [
+    /WAIT had made sure that a replica had (\w)’s key/,
+    (facts, who) => keptBy(facts, who) && confirmedBy(facts.truth.waitOf(who)) === facts.truth.replicasInAll,
+  ],
+  [/(n\d) has (\w)’s key/, (facts, id, who) => leads(facts, id) && keptBy(facts, who)],
+  [
+    /WAIT had made sure only that some replica had it/,
+    (facts) => isConfirmed(facts, /(\w)’s key/.exec(facts.line)?.[1] ?? ""),
+  ],
   [
     /(n\d) has (\w)’s key, but WAIT had not confirmed that/,
     (facts, id, who) => !waitsForNobody(facts) && leads(facts, id) && keptBy(facts, who) && !isConfirmed(facts, who),
@@ -273,11 +293,11 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
   [/(\w) unlocks/, (facts, who) => hasJustSent(facts, who, "DEL", "DELEX")],
   [/No waiter is told/, ({ truth }) => truth.commands.every(({ words }) => !/subscribe/i.test(words))],
   [
-    /(\w) deletes (\w)’s key/,
+    /(\w) deletes (\w)’s (?:old )?key/,
     (facts, who, owner) =>
       hasJustSent(facts, who, "DEL") && facts.truth.changes.findLast(({ why }) => why)?.owner === owner,
   ],
-  [/(\w)’s key has expired/, hasExpired],
+  [/(\w)’s (old )?key has expired/, hasExpired],
   [
     /The servers had lost the lock/,
     ({ truth }) =>

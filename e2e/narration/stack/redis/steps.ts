@@ -3,7 +3,7 @@ import type { Claim } from "../agreement.ts";
 import type { Facts } from "../rule.ts";
 import type { Shown } from "../shown.ts";
 import { given, judgeSteps, type StepRules } from "../steps.ts";
-import { atTakeover, confirmedBy, forgot, has, isCommand, keptOld, lacked, wasPromoted } from "./rules.ts";
+import { atTakeover, confirmedBy, forgot, has, isCommand, keptOld, lacked, wasOld, wasPromoted } from "./rules.ts";
 import type { RedisTruth, TrueCommand } from "./truth.ts";
 
 interface Progress extends Facts<RedisTruth> {
@@ -68,7 +68,11 @@ const RULES: StepRules<Progress> = {
     [/(n\d) (sets|deletes) the key(’s TTL)?/, changes],
     [/(n\d) looks at the key/, (progress, id) => given(progress.command?.server === id, hasRun(progress))],
     [/nothing changes/, (progress) => given(progress.change === undefined, hasRun(progress))],
-    [/(\w)’s key expires/, ({ command, change }, who) => given(command === undefined && change?.owner === who, true)],
+    [
+      /(\w)’s (old )?key expires/,
+      ({ truth, command, change }, who, old) =>
+        given(command === undefined && change?.owner === who && wasOld(truth, change) === !!old, true),
+    ],
     [/it answers at once/, isAnswered],
     [/(n\d) answers/, (progress, id) => given(progress.command?.server === id, isAnswered(progress))],
     [/a copy goes to the replica/, (progress) => given(replicaCount(progress) === 1, isCopied(progress))],

@@ -124,7 +124,15 @@ export class RedisTruth extends Truth {
   }
 
   override get takenOverAt(): number {
-    return this.turns.at(-1)?.at ?? 0;
+    const primaries = this.turns.filter(({ what }) => what.startsWith("primary"));
+    // A former primary that restarts beside its successor takes nothing over.
+    const isBeside = ({ server }: Turn): boolean =>
+      server !== this.promoted && this.server(this.promoted ?? "")?.isPrimary === true;
+    return primaries.findLast((turn) => !isBeside(turn))?.at ?? 0;
+  }
+
+  get replicasInAll(): number {
+    return (this.run.spec.config.lab?.servers ?? 1) - 1;
   }
 
   /** How many replicas the clients' settings tell them to wait for. */

@@ -13,11 +13,11 @@ const leads = (facts: Known, id: string): boolean => facts.truth.leader?.id === 
 const hasStopped = ({ truth }: Known, who: string): boolean =>
   truth.stoppedOffline.has(who) && !truth.believers.has(who);
 
-/** The clients whose expiry a leader has proposed, and which is not applied yet or was only a moment ago. */
-function expiring({ truth }: Known): (string | undefined)[] {
+/** The sessions whose expiry a leader has proposed, and which is not applied yet or was only a moment ago. */
+function expiring({ truth }: Known): string[] {
   const isOpen = (index: number): boolean => truth.isRecent(truth.effects.get(index)?.at ?? truth.at, SECOND);
   const entries = truth.entries.filter(({ label, index }) => label.startsWith("expire ") && isOpen(index));
-  return entries.map((entry) => truth.clientOf(entry));
+  return entries.map(({ label }) => label.slice("expire ".length));
 }
 
 /** It is true whenever this sentence of etcd's picture would be. */
@@ -40,7 +40,13 @@ export const ZOOKEEPER_RULES: readonly Rule<ZooKeeperTruth>[] = [
   [/(n\d) is the new leader/, leads],
   [/It has every committed znode, and restarts the sessions’ timers/, like("The new leader has every committed key")],
   [/(\w)’s znode is still first/, isFirst],
-  [/(\w)’s session has expired/, (facts, who) => expiring(facts).includes(who)],
+  [
+    /(\w)’s (old )?session has expired/,
+    (facts, who, old) =>
+      expiring(facts).some(
+        (id) => facts.truth.sessionOwners.get(id) === who && facts.truth.isOldSession(id) === (old !== ""),
+      ),
+  ],
   [
     /(\w)’s session has expired, so it is no longer queued/,
     (facts, who) => hasLapsed(facts, who) && facts.truth.hasExpired(who),

@@ -46,9 +46,9 @@ const areConnected = ({ truth }: Progress): boolean =>
 const RULES = withRaftSteps<Progress>({
   exact: [
     [/(\w) asks/, (progress, name) => given(isOwn(progress, name), !!progress.entry)],
-    [/the leader expires (\w)’s session/, (progress, name) => given(isOwn(progress, name), !!progress.entry)],
+    [/the leader expires (\w)’s (?:old )?session/, (progress, name) => given(isOwn(progress, name), !!progress.entry)],
     [/(\w)’s znode gets the next number/, (progress, name) => changes(progress, name, "created")],
-    [/(\w)’s znode is deleted/, (progress, name) => changes(progress, name, "deleted")],
+    [/(\w)’s (?:old )?znode is deleted/, (progress, name) => changes(progress, name, "deleted")],
     [/\/locks is created unless it exists/, ({ effects }) => effects !== undefined],
     [/no znode changes|(\w)(?: has a session|’s session ends)/, changesNoZnode],
     [/a watch fires/, () => false],

@@ -15,7 +15,10 @@ export interface Effects {
 /** ZooKeeper's znodes and sessions, as its servers and clients report them. The logs are read from the servers' memory. */
 export class ZooKeeperTruth extends Truth {
   /** Every znode that there has been. A client writes its own id into its znode. */
-  readonly znodes = new Map<string, { readonly owner: string; readonly session: string; deletedAt?: number }>();
+  readonly znodes = new Map<
+    string,
+    { readonly owner: string; readonly session: string; readonly createdAt: number; deletedAt?: number }
+  >();
   readonly sessionOwners = new Map<string, string>();
   /** The sessions that a leader has found to be expired. */
   readonly ranOut = new Set<string>();
@@ -31,6 +34,12 @@ export class ZooKeeperTruth extends Truth {
   /** Whether the session in which the client made its present znode has run out. */
   override hasExpired(who: string): boolean {
     return this.ranOut.has(this.znodes.get(this.identities.get(who) ?? "")?.session ?? "");
+  }
+
+  /** Whether the last znode that a session has made is from one of its client's earlier attempts. */
+  isOldSession(session: string): boolean {
+    const { owner = "", createdAt } = [...this.znodes.values()].findLast((znode) => znode.session === session) ?? {};
+    return createdAt !== undefined && !this.isOfAttempt(owner, createdAt);
   }
 
   override hasHad(path: string): boolean {
@@ -69,7 +78,7 @@ export class ZooKeeperTruth extends Truth {
 
   #addEffect({ event, at }: TraceEvent): void {
     if (event.type === "znode-created" && event.owner !== null && !this.znodes.has(event.path))
-      this.znodes.set(event.path, { owner: clientName(event.data), session: event.owner });
+      this.znodes.set(event.path, { owner: clientName(event.data), session: event.owner, createdAt: at });
     const deleted = event.type === "znode-deleted" ? this.znodes.get(event.path) : undefined;
     if (deleted !== undefined) deleted.deletedAt ??= at;
     if (["znode-created", "znode-deleted", "watch-fired"].includes(event.type)) this.#pending.push(event);

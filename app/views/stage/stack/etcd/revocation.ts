@@ -10,6 +10,12 @@ export function holdersLease({ lab, etcd }: Mirror): LeaseView | undefined {
   return etcd.leases.get(key?.changes.at(-1)?.lease ?? "");
 }
 
+/** Whether the client that got this lease has asked for the lock again since. */
+export function isOldLease({ lab }: Mirror, lease: LeaseView | undefined): boolean {
+  const askedAt = lab?.clients.find(({ id }) => id === lease?.grantedTo)?.askedAt ?? 0;
+  return lease !== undefined && lease.grantedAt < askedAt;
+}
+
 /** The uncommitted entry that would end the holder's lease. */
 export function pendingRevocation(view: Mirror): EntryView | undefined {
   const id = holdersLease(view)?.id;

@@ -9,18 +9,21 @@ import { readText } from "../raft/read-text.ts";
 import { catchUpText, replicationText } from "../raft/step-text.ts";
 import { failedComparisonOf } from "./comparison.ts";
 import { namingOf } from "./naming.ts";
+import { isOldLease } from "./revocation.ts";
 import { entryOf, keysOf, revokedLease } from "./write-chain.ts";
 
 const MESSAGES = defineMessages({
   en: {
-    revokes: (who: string | null) => `the leader revokes ${who === null ? "a" : `${who}’s`} lease`,
+    revokes: (who: string | null, isOld: boolean) =>
+      `the leader revokes ${who === null ? "a" : `${who}’s`} ${isOld ? "old " : ""}lease`,
     granted: (who: string) => `${who} gets a lease`,
     leaseEnds: "the lease ends",
     unchanged: "nothing changes",
     compares: "the comparison decides",
     isFalse: "the comparison is false, so nothing changes",
     joins: (who: string) => `${who}’s key joins the queue`,
-    deleted: (who: string | null) => `${who === null ? "the" : `${who}’s`} key is deleted`,
+    deleted: (who: string | null, isOld: boolean) =>
+      `${who === null ? "the" : `${who}’s`} ${isOld ? "old " : ""}key is deleted`,
     written: "the key is written",
     keysChange: (count: number) => `${count} keys change`,
     nextWakes: "a waiting client wakes",
@@ -31,14 +34,14 @@ const MESSAGES = defineMessages({
     wakesStuck: (names: string | null) => `${names ?? "the watcher"} has not heard of it`,
   },
   zh: {
-    revokes: (who) => (who === null ? "领导者撤销一个租约" : `领导者撤销 ${who} 的租约`),
+    revokes: (who, isOld) => (who === null ? "领导者撤销一个租约" : `领导者撤销 ${who} 的${isOld ? "旧" : ""}租约`),
     granted: (who) => `${who} 获得租约`,
     leaseEnds: "租约结束",
     unchanged: "没有任何改变",
     compares: "由比较结果决定",
     isFalse: "比较不成立，所以没有改变",
     joins: (who) => `${who} 的键加入队列`,
-    deleted: (who) => (who === null ? "键被删除" : `${who} 的键被删除`),
+    deleted: (who, isOld) => `${who === null ? "" : `${who} 的`}${isOld ? "旧" : ""}键被删除`,
     written: "键被写入",
     keysChange: (count) => `${count} 个键发生变化`,
     nextWakes: "等待的客户端醒来",
@@ -69,6 +72,9 @@ export function ownerOf({ kind, legs, entry }: Chain, view: Mirror): ProcessId |
   return entry?.owner ?? lease?.grantedTo ?? (kind === "write" ? (legs[0]?.from ?? null) : null);
 }
 
+const endsOldLease = (view: Mirror, { legs }: Chain): boolean =>
+  isOldLease(view, view.etcd?.leases.get(revokedLease(view, legs) ?? ""));
+
 function writeText(step: ChainStep, chain: Chain, view: Mirror, language: Language): string {
   const messages = MESSAGES[language.lang];
   const { nameOf } = namingOf(view, language.lang);
@@ -78,7 +84,7 @@ function writeText(step: ChainStep, chain: Chain, view: Mirror, language: Langua
     return failedComparisonOf(view, entryOf(view, chain)) === null ? messages.unchanged : messages.isFalse;
   const shared = replicationText(step, chain, nameOf, language.lang);
   if (shared !== null) return shared;
-  if (name === "asks") return messages.revokes(owner && nameOf(owner));
+  if (name === "asks") return messages.revokes(owner && nameOf(owner), endsOldLease(view, chain));
   if (name === "changes") return changeText(chain, view, owner && nameOf(owner), language);
   return wakingText(state === "stuck", chain, view, language);
 }
@@ -100,7 +106,8 @@ function changeText(chain: Chain, view: Mirror, owner: string | null, { lang }: 
   if (!isDone && !isInQueue && request?.txn?.comparisons.length) return messages.compares;
   const count = entry?.counts === undefined ? keys.length : entry.counts.put + entry.counts.deleted;
   if (count > 1) return messages.keysChange(count);
-  if (isDone ? entry.action !== "put" : isDeletion(legs)) return messages.deleted(isInQueue ? owner : null);
+  if (isDone ? entry.action !== "put" : isDeletion(legs))
+    return messages.deleted(isInQueue ? owner : null, endsOldLease(view, chain));
   const isNew = (view.etcd?.keys.get(keys[0] ?? "")?.changes.at(-1)?.version ?? 0) <= (isDone ? 1 : 0);
   return isInQueue && view.lab?.goal === "lock" && isNew && owner !== null ? messages.joins(owner) : messages.written;
 }

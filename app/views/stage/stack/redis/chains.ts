@@ -97,8 +97,8 @@ function waitState(view: Mirror, legs: readonly Leg[]): StepState | null {
     return isWaitingForCopy(view, client) && client.liveness === "running" && !client.held ? "now" : "to-come";
   if (isConfirmed(view, from)) return "done";
   if (!isWaitingForCopy(view, client)) return "failed";
-  const [reply] = ofKind(legs, "wait-reply");
-  return isQuiet(legs, view) || (reply && hasStopped(reply, view.at)) ? "stuck" : "now";
+  // A WAIT that has been blocked stays so until its client has the result.
+  return isQuiet(ofKind(legs, "wait"), view) ? "stuck" : "now";
 }
 
 /** A poll is news only while it may find the lock free. */

@@ -120,11 +120,17 @@ export function primaryFault(view: Mirror): "down" | "paused" | "demoted" | "unr
   return sentinel && !linked(view.cuts, sentinel.id, id) && failoverObstacle(view) === null ? "unreachable" : null;
 }
 
-export interface Inheritance {
-  readonly is: "kept" | "lost" | "forgot" | "outdated" | "free";
-  /** The client whose key that is said of. */
+export interface WhoseKey {
   readonly owner: ProcessId | null;
   readonly isOld: boolean;
+}
+
+export function whoseKey(view: Mirror, write: RedisWrite | undefined): WhoseKey {
+  return { owner: write?.owner ?? null, isOld: write !== undefined && isOld(view, write) };
+}
+
+interface Inheritance extends WhoseKey {
+  readonly is: "kept" | "lost" | "forgot" | "outdated" | "free";
 }
 
 /** What a new primary has of the key that the old one had. */

@@ -3,7 +3,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import { letterOf } from "../client-model.ts";
 import type { Wordings } from "../picture/text-fit.ts";
-import type { Inheritance } from "./facts.ts";
+import type { WhoseKey } from "./facts.ts";
 
 /** The words of Redis's lanes and of its key. */
 export const REDIS_MESSAGES = defineMessages({
@@ -107,5 +107,5 @@ export function verbOf(command: string | undefined, lang: Lang): Wordings {
 /** A phone's cell has room for about five letters. */
 const SHORT_NAMES: Readonly<Record<string, Wordings>> = { PEXPIRE: ["PEXP."], EXPIRE: ["EXP."], GETSET: ["swap"] };
 
-export const keyText = ({ owner, isOld }: Inheritance, lang: Lang): string =>
+export const keyText = ({ owner, isOld }: WhoseKey, lang: Lang): string =>
   REDIS_MESSAGES[lang].keyOf(letterOf(owner), isOld);

@@ -17,6 +17,7 @@ import {
   sentinelOf,
   serversAs,
   waitOf,
+  whoseKey,
   writeOf,
 } from "./facts.ts";
 import { keyText, REDIS_MESSAGES, verbOf } from "./messages.ts";
@@ -33,7 +34,7 @@ const MESSAGES = defineMessages({
     },
     looks: (id: string) => `${id} looks at the key`,
     unchanged: "nothing changes",
-    expires: (who: string) => `${who}’s key expires`,
+    expires: (key: string) => `${key} expires`,
     answersAtOnce: "it answers at once",
     answers: (id: string) => `${id} answers`,
     answerStuck: "no answer arrives",
@@ -66,7 +67,7 @@ const MESSAGES = defineMessages({
     effects: { set: (id) => `${id} 写入键`, renew: (id) => `${id} 设置键的 TTL`, delete: (id) => `${id} 删除键` },
     looks: (id) => `${id} 查看这个键`,
     unchanged: "没有任何改变",
-    expires: (who) => `${who} 的键到期`,
+    expires: (key) => `${key}到期`,
     answersAtOnce: "它立即答复",
     answers: (id) => `${id} 答复`,
     answerStuck: "没有收到答复",
@@ -107,7 +108,7 @@ function commandText({ name, state }: ChainStep, { legs }: Chain, view: Mirror, 
   const write = writeOf(view, legs);
   const isStuck = state === "stuck";
   if (name === "copies") return isStuck ? messages.uncopied : messages.copies(serversAs(view, "replica").length);
-  if (command === undefined) return messages.expires(letterOf(write?.owner));
+  if (command === undefined) return messages.expires(keyText(whoseKey(view, write), lang));
   if (name === "confirms") return waitText(state, from, view, lang);
   if (name === "asks")
     return isStuck ? messages.sendStuck(clientName(from)) : messages.sends(clientName(from), command.name);

@@ -11,18 +11,29 @@ import type { TokenWords } from "../picture/content.ts";
 import { chooseChain, hasChangedLeader } from "../raft/choose-chain.ts";
 import { catchUpText, replicationText } from "../raft/step-text.ts";
 import { loggedWriteChain } from "../raft/write-chain.ts";
-import { LOCKS_PATH, type Meaning, meaningOfChain, verbIn, znodesIn, zooKeeperOf, zooKeeperWords } from "./entries.ts";
+import {
+  isOfOldZnodes,
+  LOCKS_PATH,
+  type Meaning,
+  meaningOfChain,
+  verbIn,
+  znodesIn,
+  zooKeeperOf,
+  zooKeeperWords,
+} from "./entries.ts";
 import { ZOOKEEPER_MESSAGES } from "./messages.ts";
 
 /** A client tries another server at least once a second. */
 const RECONNECTING: Micros = 3 * SECOND;
 
 export function zooKeeperChain(view: Mirror, isStepping: boolean): Chain | null {
-  const chain = chooseChain(view, {
+  const chosen = chooseChain(view, {
     writeOf: (legs) => znodeChain(view, legs),
     isNotable: (write) => isNotable(view, write, isStepping),
     typed: null,
   });
+  // A reconnect that is stuck in a log would hide the explanation of the outage for as long as that lasts.
+  const chain = chosen && isConnecting(chosen) ? null : chosen;
   const { at, status } = view;
   const isNew =
     status.leader !== null &&
@@ -81,10 +92,13 @@ function isAbandoned(view: Mirror, legs: readonly Leg[]): boolean {
   return (zooKeeperOf(view).libraries.get(from)?.disconnectedAt ?? -1) >= start;
 }
 
+const isConnecting = ({ legs: [first] }: Pick<Chain, "legs">): boolean =>
+  first?.cause?.is === "write" && first.cause.action === "grant";
+
 /** Connecting, making the parent znode and queueing again are routine. */
 function isNotable(view: Mirror, { legs, entry }: Chain, isStepping: boolean): boolean {
   const cause = legs[0]?.cause;
-  if (cause?.is === "write" && cause.action === "grant") return false;
+  if (isConnecting({ legs })) return false;
   if (!view.status.hasQuorum && isAbandoned(view, legs)) return false;
   if (isStepping || entry?.stage === "lost") return true;
   return znodesIn(meaningOfChain(view, legs)).length > 0 && !(cause?.is === "write" && cause.isRejoin);
@@ -105,15 +119,16 @@ function writeText(step: ChainStep, chain: Chain, view: Mirror, { lang }: Langua
   const meaning = meaningOfChain(view, chain.legs);
   const shared = replicationText(step, chain, clientName, lang);
   if (shared !== null) return shared;
-  if (step.name === "asks") return messages.expires(letterOf(meaning.owner));
-  if (step.name === "changes") return changeText(meaning, lang);
+  const isOld = isOfOldZnodes(view, meaning);
+  if (step.name === "asks") return messages.expires(letterOf(meaning.owner), isOld);
+  if (step.name === "changes") return changeText(meaning, isOld, lang);
   if (step.state === "stuck") return messages.unheard;
   const [woken, ...others] = new Set(wakingLegs(chain.legs).map(({ to }) => to));
   if (woken === undefined) return messages.nextFires;
   return others.length === 0 ? messages.fires(clientName(woken)) : messages.manyFire(others.length + 1);
 }
 
-function changeText(meaning: Meaning, lang: Lang): string {
+function changeText(meaning: Meaning, isOld: boolean, lang: Lang): string {
   const { changes } = ZOOKEEPER_MESSAGES[lang];
   const verb = verbIn(meaning);
   const who = letterOf(meaning.owner);
@@ -121,7 +136,7 @@ function changeText(meaning: Meaning, lang: Lang): string {
   if (meaning.hasFailed || verb === "renew") return changes.none;
   if (verb.startsWith("create")) return changes.created(who);
   if (verb === "open") return changes.opened(who);
-  return (meaning.keys.length > 0 ? changes.deleted : changes.ended)(who);
+  return meaning.keys.length > 0 ? changes.deleted(who, isOld) : changes.ended(who);
 }
 
 export function zooKeeperToken(view: Mirror, lang: Lang, { id, kind }: Hop, legs: readonly Leg[]): TokenWords {

@@ -18,6 +18,13 @@ export const verbIn = ({ label }: Pick<Meaning, "label">): string => label.split
 
 export const znodesIn = ({ keys }: Meaning): string[] => keys.filter((path) => path !== LOCKS_PATH);
 
+/** Whether an entry's znodes are all from its client's earlier attempts. */
+export function isOfOldZnodes({ lab }: Mirror, meaning: Meaning): boolean {
+  const { identity = null, leftBehind = [] } = lab?.clients.find(({ id }) => id === meaning.owner) ?? {};
+  const paths = znodesIn(meaning);
+  return paths.length > 0 && paths.every((path) => (identity === null ? leftBehind.includes(path) : path !== identity));
+}
+
 /** A chain's entry, or the one that it is about to become. */
 export function meaningOfChain(view: Mirror, [first]: readonly Leg[]): Meaning {
   const { entries } = zooKeeperOf(view);
