@@ -9,7 +9,10 @@ interface Terms {
 }
 
 export function termsOf({ lab }: Pick<LabView, "lab">, lang: Lang): Terms {
-  const { identity, lease } = LOCK_MESSAGES[lang].systems[lab === "zookeeper" ? "zookeeper" : "etcd"];
+  const { systems, entry } = LOCK_MESSAGES[lang];
+  const { identity, lease } = lab === "zookeeper" ? systems.zookeeper : systems.etcd;
+  // The waiters of other systems are not queued as keys.
+  if (lab !== "zookeeper" && !lab.includes("etcd")) return { entry, lease };
   // Chinese text has a space on each side of a Latin word.
   return { entry: lang !== "en" && /\w/.test(identity) ? ` ${identity} ` : identity, lease };
 }

@@ -9,7 +9,7 @@ import {
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { hasLapsed } from "../../../shared/view/lock-facts.ts";
+import { hasLapsed, isQueueEntry } from "../../../shared/view/lock-facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { termsOf } from "../lock/terms.ts";
 
@@ -121,7 +121,8 @@ export function queueNews(view: Mirror, lang: Lang): string | null {
   const { lab } = view;
   if (lab === null) return null;
   const lapse = lab.clients.map((client) => lapseOf(view, client, lang)).find(Boolean);
-  const waiting = lab.goal === "lock" || lab.goal === "lead" ? lab.queue.slice(1) : [];
+  const behind = lab.goal === "lock" || lab.goal === "lead" ? lab.queue.slice(1) : [];
+  const waiting = behind.filter(({ identity }) => isQueueEntry(lab, identity));
   const dead = lab.clients.find(({ id, liveness }) => isDown(liveness) && waiting.some(({ client }) => client === id));
   return (
     lapse?.sentence ?? (dead ? SETBACK_MESSAGES[lang].deadWaiter(clientName(dead.id), termsOf(lab, lang).entry) : null)
