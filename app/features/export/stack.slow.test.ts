@@ -76,8 +76,8 @@ it.each(TRANSCRIPTS)("$name", async ({ text }) => {
     for (const { name, says, token } of view.lab && cards.length <= 3
       ? cardContents(view, view.lab, model, lang, fencingMatters(view.lab, false))
       : []) {
-      // Only the sentence about an old key is too long for a card.
-      expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old key)/, ""));
+      // Only the sentence about an old key or znode is too long for a card.
+      expect(partOf(svg, "card", name)).toContain(says[0]!.replace(/^I’m waiting for (?=.*old (?:key|znode))/, ""));
       expect(partOf(svg, "card", name)).toContain(token ?? "");
     }
     // A narrow card has no room for its revision.

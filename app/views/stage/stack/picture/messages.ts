@@ -69,6 +69,7 @@ const EN = {
   waitsForOrphan: (who: string, entry: string) => [
     `Waiting for ${who}’s old ${entry}.`,
     `After ${who}’s old ${entry}.`,
+    `For ${who}’s old ${entry}.`,
     `After old ${who}.`,
   ],
   notStarted: "Not started.",
