@@ -46,7 +46,8 @@ function isDefeated(view: Mirror): boolean {
   const [first, second] = view.candidacies;
   if (first === undefined || second !== undefined || first.outcome === "won") return false;
   const isAnswering = [...view.flights.values()].some(({ to, lost }) => to === first.candidate && lost === null);
-  return !isAnswering && slotsOf(first, first.halves.flat(), view).every(({ state }) => state !== "in-flight");
+  const slots = slotsOf(first, first.halves.flat(), view);
+  return !isAnswering && slots.every(({ state }) => state !== "in-flight" && state !== "saving");
 }
 
 /** The next election would replace the voters' reasons before they could be read. */
