@@ -79,7 +79,9 @@ for (const viewport of [
           await button(page, /^Step A\b.*/).click();
           await expect(untouched).not.toBeAttached();
           await page.getByRole("link", { name: "Lockstep" }).click();
-          await expect(page.getByText("A holds the lock. B and C are queued.")).toBeVisible();
+          await expect(
+            page.locator("[data-headline]").getByText("A holds the lock. B and C are queued."),
+          ).toBeVisible();
           await openPicker();
         });
     },

@@ -11,7 +11,9 @@ async function toOverlap(page: Page): Promise<void> {
   await page.goto("/?story=disconnected-published");
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1×" });
   await openPanel(page, "Lock");
-  await expect(page.getByText("A and B both think they hold the lock")).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator("[data-headline]").getByText("A and B both think they hold the lock")).toBeVisible({
+    timeout: 30_000,
+  });
   await pause(page);
 }
 
@@ -33,7 +35,7 @@ test("a lab link restores the position and the listing, and the run continues id
   await expectLoadedHash(other, hashIn(link));
   await openPanel(other, "Lock");
   await expect(other.getByText("“Disconnected” is an event too (program from an article)")).toBeVisible();
-  await expect(other.getByText("A and B both think they hold the lock")).toBeVisible();
+  await expect(other.locator("[data-headline]").getByText("A and B both think they hold the lock")).toBeVisible();
 });
 
 test(

@@ -53,7 +53,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   await expect(speed).toHaveValue("1");
   await speed.selectOption({ label: "10×" });
   await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible();
-  await expect(page.getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
+  await expect(page.locator("[data-headline]").getByText("A and B, for 3.8 s: 1 update was lost.")).toBeVisible();
   await page.getByRole("button", { name: "Go back and fence writes" }).click();
   await expect(page.getByRole("main").getByText("write was refused").first()).toBeVisible();
 });

@@ -26,8 +26,10 @@ test("the lock survives the leader's crash, and nothing scrolls or moves", { tag
   await button(page, "Play").click();
   await expectKeys(page, /A’s key: holder.*B’s key.*C’s key/);
   await leader(page).click();
-  await expect(page.getByText(/is elected for term \d\. A still holds the lock/)).toBeVisible();
-  await expect(page.getByText("restarts the leases’ timers")).toBeVisible();
+  await expect(
+    page.locator("[data-headline]").getByText(/is elected for term \d\. A still holds the lock/),
+  ).toBeVisible();
+  await expect(page.locator("[data-headline]").getByText("restarts the leases’ timers")).toBeVisible();
   await expectEntries(page, /put A’s key.*grant C’s lease.*no-op/);
   expect(await boxes(page)).toEqual(before);
   expect(await scrolling(page)).toEqual([]);

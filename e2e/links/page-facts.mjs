@@ -141,7 +141,7 @@ export async function stageOf(page) {
     .map((name) => /** @type {const} */ ([name.slice(0, 2), memberSummary(name)]));
   const clients = names.filter((name) => /^[A-Z]{1,2}\s*[:：]/.test(name));
   const details = (await texts(page, "main h2 + *")).join("\n");
-  const summaries = await texts(page, "main :is(.sr-only, .heard) p:not([hidden])");
+  const summaries = await texts(page, "main :is(.sr-only, .heard):not([data-announcements]) p:not([hidden])");
   const rows = await page.locator("[data-log] > ol").evaluateAll((all) => all.map((row) => row.ariaDescription ?? ""));
   const logs = [...summaries, ...rows].filter((line) => /^\D*?n\d\D/.test(line));
   // A violation takes the headline's place. The leader's row then says how far the log is committed.

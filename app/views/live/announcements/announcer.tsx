@@ -27,6 +27,8 @@ export default function Announcer({ headline }: Pick<Moment, "headline">) {
 
   const update = useEffectEvent((): void => {
     const state = readRunState(player.runId);
+    // When a link has loaded, the view on screen is still behind, and the rest of the link would count as news.
+    if (!state.playing && view.n !== state.view.n) return;
     const isInDebugger = lastStep !== undefined && isSteppedByLines(player, lastStep.kind);
     const moment = { state, view, headline, clientStep, isInDebugger };
     const { text, heard } = announce(heardFrom.get(player), moment, language);
