@@ -36,7 +36,8 @@ test("eight clicks show two holders on Redis, and one under the same fault on et
   await pickLock(page, "Fair lock");
   await crashBeforeCopy(page);
   await expect(headline(page)).toContainText("nobody is told OK. The answer waits until a majority has a copy.");
-  await expect(headline(page)).toContainText(/holds the lock.*no client relies on it/, SLOW);
+  await expect(headline(page)).toContainText(/is elected.*no client relies on it/, SLOW);
+  await expect(headline(page)).toContainText("holds the lock", SLOW);
   await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(1);
 
   await page.goBack();
