@@ -39,7 +39,7 @@ for (const [input, press] of Object.entries(INPUTS))
         const i = COURSE.indexOf(step);
         const scenes = "story" in step ? step.story.script.scenes : [];
         for (const n of scenes.keys()) {
-          if (n > 0 || (await position(page).textContent())?.includes("Preview")) await press(nextButton(page));
+          if (n > 0) await press(nextButton(page));
           await expect(position(page)).toContainText(`Scene ${n + 1} of ${scenes.length}`);
           await expect(sceneOf(page)).not.toContainText("✓");
         }
@@ -105,7 +105,8 @@ test("on a phone, a fault brings its caption back into view", async ({ page }) =
 });
 
 test("Take over keeps a lesson's picture", async ({ page }) => {
-  await page.goto("/?story=fair-lock");
+  await page.goto("/?story=fair-lock&scene=4");
+  await expect(position(page)).toContainText("Scene 4");
   await button(page, "Take over").click();
   await expect(page).toHaveURL(/sandbox/);
   await expect(page.locator("[data-picture] [data-key]")).toHaveCount(3);

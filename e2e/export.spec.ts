@@ -54,6 +54,7 @@ test("a GIF shows its progress while it is made, and can be stopped", async ({ p
 
 test("a story is exported as images, a video and a run file that opens as the same run", async ({ page, context }) => {
   await page.goto("/?story=figure-8&autoplay=0");
+  await page.getByRole("slider").press("End");
   await page.getByRole("button", { name: "Share" }).click();
   const hash = hashIn(await page.getByRole("textbox", { name: "Link", exact: true }).inputValue());
   expect(await decoded(page, await saved(page, "Image of this moment", "PNG"), "image/png")).toEqual({

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { lessonFiles } from "../scripts/build/budgets.mjs";
 import { FAST } from "./clock.ts";
 import { expect, test } from "./harness.ts";
+import { nextButton } from "./lesson.ts";
 import { SITE } from "./site.ts";
 
 test.use({ frameClock: FAST });
@@ -20,7 +21,9 @@ for (const path of [...STAGES.map((id) => `story/${id}/index.html`), "story/whol
     await page.goto(`/${path}`, { waitUntil: "commit" });
     await expect(page.locator("[aria-live]").first()).toContainText(/Scene 1:|第 1 步/);
     const position = page.getByRole("slider").first();
-    await expect(position).not.toHaveValue(await position.inputValue());
+    const before = await position.inputValue();
+    await nextButton(page).click();
+    await expect(position).not.toHaveValue(before);
   });
 
 for (const path of ["/story/pause-open-write/", "/?story=pause-open-write"])

@@ -7,7 +7,7 @@ import { openScenes } from "./lesson.ts";
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 test("a partition has two sides; the user heals it, and the minority's entry is discarded", async ({ page }) => {
-  await page.goto("/?story=minority");
+  await page.goto("/?story=minority&scene=4");
   await expect(page.getByText("2 of 5: no quorum")).toBeVisible();
   const copies = page.getByRole("table").getByText("b", { exact: true });
   await expect(copies).toHaveCount(2);

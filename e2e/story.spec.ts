@@ -49,7 +49,7 @@ test("a story plays before the engine has loaded, and a click on the leader wait
 test("two clients claim the lock, an update is lost, fencing prevents that, and the lock survives the leader", {
   tag: "@quick",
 }, async ({ page }) => {
-  await openStill(page);
+  await openStill(page, `${FIRST_STORY}&scene=3`);
   await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();
   await toTheEnd(page);
@@ -68,7 +68,7 @@ test("two clients claim the lock, an update is lost, fencing prevents that, and 
 
 test("a story reports when the user leaves the script, and offers a way back", async ({ page }) => {
   await openStill(page);
-  await page.getByRole("slider").fill("150");
+  await page.getByRole("slider").fill("180");
   await page.keyboard.press("l");
   await expect(page.getByRole("status")).toContainText("Your action changes the ending");
   await button(page, "go to scene 3").click();
@@ -100,7 +100,7 @@ test("the user solves a turn in their own way, and can share that position as a 
 });
 
 test("an unavailable language is reported, and a chosen one carries over to the sandbox", async ({ page }) => {
-  await openStill(page, "/?scene=&lang=fr");
+  await openStill(page, "/?scene=3&lang=fr");
   await expect(page.getByRole("status")).toContainText("“fr”");
   await button(page, "中文").click();
   await expect(page.getByText("“锁在我手里。”")).toHaveCount(2);

@@ -8,7 +8,7 @@ import { chooseInMenu } from "./header.ts";
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 test("a story's question opens its answer, which can be read as a list and saved", async ({ page }) => {
-  await page.goto("/story/pause-open-write/");
+  await page.goto("/story/pause-open-write/?scene=3");
   await page.getByRole("button", { name: "Why does B hold the lock?" }).click();
   const view = page.getByRole("dialog", { name: "Space-time" });
   await expect(view.getByRole("heading")).toHaveText("Why does B hold the lock?");
@@ -64,7 +64,7 @@ test("the sandbox explains why there is no leader; keys and clicks seek, and the
 test("the suggested question names a leader by its id, and a holder by its letter", async ({ page }) => {
   await page.goto("/?story=lease-and-leader&autoplay=0");
   await expect(page.getByRole("button", { name: "Why does n1 lead?" })).toBeVisible();
-  await page.goto("/?story=pause-open-write&autoplay=0");
+  await page.goto("/?story=pause-open-write&scene=3&autoplay=0");
   await expect(page.getByRole("button", { name: "Why does B hold the lock?" })).toBeVisible();
 });
 

@@ -33,8 +33,8 @@ const IN_PROGRESS = /…$/;
 const SCREENSHOTS = {
   async preview(page) {
     await page.setViewportSize({ width: 1_200, height: 630 });
-    await page.goto("/?story=pause-open-write&autoplay=0");
-    await page.getByRole("slider").waitFor();
+    await page.goto("/?story=pause-open-write&scene=3&autoplay=0");
+    await page.getByText("Scene 3 of").waitFor();
   },
   async "apple-touch-icon"(page) {
     await page.setViewportSize({ width: 180, height: 180 });

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { CORPUS } from "../../e2e/links/corpus.ts";
 import type { Annotation } from "../../engine/annotate.ts";
-import { present, type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
-import { isCaptionDue, layOut } from "../../engine/replay.ts";
+import { inMicros, type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
+import { layOut } from "../../engine/replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink, type LinkResult } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";
@@ -12,7 +12,7 @@ import { linkFragment, sharedRecording } from "./link.ts";
 import { bundleOfRun, openOwnStory, wholeRecording } from "./own-story.ts";
 import type { Compute } from "./playback.ts";
 import { Presentation } from "./replay/presentation.ts";
-import { captionTime } from "./replay/state.ts";
+import { isResting, isTravelling } from "./replay/state.ts";
 
 const engine = inPageCoordinator();
 const compute: Compute = (task) => task(engine as never);
@@ -61,44 +61,58 @@ describe("a released link as a story", () => {
 });
 
 describe("an annotated run", () => {
-  // A caption is hidden until its moment, and some of these times are rounded down on their way to the playhead.
+  const titleOf = ({ state }: Presentation) => state.chapter.scenes[state.scene]?.title[0];
+
+  // Some of these times are rounded down on their way to the playhead.
   describe.each([0.507, 0.563, 0.6, 1.001, 1.003, 1.234, 2.01])("with a highlighted caption at %f s", (at) => {
     it.each([
-      ["first", []],
-      ["second", [{ at: 0.5, heading: "Before" }]],
-    ])("shows that caption on its poster, as the %s one", async (_, earlier) => {
+      ["first", [], "A Raft cluster"],
+      ["second", [{ at: 0.5, heading: "Before" }], "Before"],
+    ])("shows that caption on its poster and not earlier, as the %s one", async (_, earlier, before) => {
       const captions = [...earlier, { at, heading: "Here", highlight: "n5" }];
-      const { state } = await presentation({ ...RUN, story: { start: 0.5, captions } });
-      const scene = present(state.chapter.scenes[state.scene], "the scene");
-      expect(state.scene).toBe(earlier.length);
-      expect(isCaptionDue(scene, captionTime(state))).toBe(true);
-      expect(isCaptionDue(scene, captionTime({ ...state, at: scene.stillTime - 1, posterAge: null }))).toBe(false);
+      const player = await presentation({ ...RUN, story: { start: 0.5, captions } });
+      const poster = inMicros(player.story.script.poster);
+      await player.seek(poster);
+      expect([titleOf(player), isResting(player.state)]).toEqual(["Here", true]);
+      await player.seek(poster - 1);
+      expect([titleOf(player), isTravelling(player.state)]).toEqual([before, true]);
     });
   });
 
-  it("has one stop per caption, at the caption's moment, with the text exactly as typed", async () => {
-    const player = await presentation();
+  it.each([
+    ["at its start", { ...STORY }, [0.5], []],
+    ["at both ends", { ...STORY, end: 4 }, [0.5], [4]],
+    ["nowhere, if captions stand there", { ...STORY, start: 0.6 }, [], []],
+  ])("stops at each caption's moment, with the text as typed, and at its title %s", async (_, story, start, end) => {
+    const player = await presentation({ ...RUN, story });
     const seen = [];
     for (const stop of player.stops.keys()) {
       await player.go(stop);
-      seen.push([player.state.at / SECOND, player.state.chapter.scenes[player.state.scene]?.title[0]]);
+      seen.push([player.state.at / SECOND, titleOf(player)]);
     }
-    expect(seen).toEqual(STORY.captions?.map(({ at, heading }) => [at, heading]));
-    expect([player.state.chapter.from, player.state.chapter.title[0]]).toEqual([0.5 * SECOND, STORY.title]);
+    expect(seen).toEqual([
+      ...start.map((at) => [at, STORY.title]),
+      ...STORY.captions!.map(({ at, heading }) => [at, heading]),
+      ...end.map((at) => [at, STORY.title]),
+    ]);
   });
 
-  it("shows the next caption at the click, and plays from the previous moment to its own", async () => {
+  it("travels under the previous caption after a click, and shows the next one at its moment", async () => {
     const player = await presentation();
-    await player.go(0);
+    await player.go(1);
     await player.next();
-    expect(player.state).toMatchObject({ scene: 1, at: 0.6 * SECOND, playing: true });
+    expect([titleOf(player), isTravelling(player.state), player.state.playing]).toEqual([
+      "All is well, {term}.",
+      true,
+      true,
+    ]);
     while (player.state.playing) player.pass(0.25);
-    expect(player.state).toMatchObject({ scene: 1, at: 2 * SECOND });
+    expect([titleOf(player), player.state.at]).toEqual(["Second", 2 * SECOND]);
   });
 
   it("withdraws the author's title and later captions when the reader changes the run", async () => {
     const player = await presentation();
-    await player.go(0);
+    await player.go(1);
     expect(await player.dispatch({ type: "crash", process: "n1" as ProcessId })).toBeNull();
     const { title, scenes, missed } = player.state.chapter;
     expect([title[0], missed]).toEqual(["A Raft cluster", [1, 2]]);

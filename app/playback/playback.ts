@@ -14,7 +14,7 @@ import type {
   RunRecording,
   StepKind,
 } from "../../engine/index.ts";
-import type { Localized, Replay, ScriptedStory, ShownScene, TimeScale, TimeSpan } from "../../engine/replay.ts";
+import type { Chapter, Localized, Replay, ScriptedStory, StoryScript, TimeSpan } from "../../engine/replay.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 import type { Branching } from "./branching.ts";
@@ -131,9 +131,8 @@ export interface StoryBundle {
 }
 
 export interface Narration {
-  readonly heading: Localized;
-  readonly timeScale: TimeScale;
-  readonly scenes: readonly ShownScene[];
+  readonly script: StoryScript;
+  readonly chapter: Chapter;
   /** The index in the script of the scene on screen. */
   readonly scene: number;
 }

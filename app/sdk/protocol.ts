@@ -12,9 +12,16 @@ export const VERSION = 1;
 
 /**
  * Seconds, or a named position. `scene:3` and `step:3` both mean the third scene. `step:3+` is the outcome of the
- * reader's turn in that scene, which ends its chapter.
+ * reader's turn in that scene, which ends its chapter. Only a user's story that goes on after its last caption has `end`.
  */
-export type Mark = number | "start" | "poster" | "overlap" | "verdict" | `${"scene" | "step"}:${number}${"" | "+"}`;
+export type Mark =
+  | number
+  | "start"
+  | "end"
+  | "poster"
+  | "overlap"
+  | "verdict"
+  | `${"scene" | "step"}:${number}${"" | "+"}`;
 
 export interface Settings {
   /** "deserved" is an older name for "auto". */

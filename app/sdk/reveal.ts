@@ -212,7 +212,8 @@ async function print(deck: Deck, slide: HTMLElement, site: string): Promise<void
   const all = stage?.ready.steps ?? [];
   // The author's own fragments come first, and the deck has already made a page for each.
   const steps = slide.querySelector(".fragment:not(.visible, .fade-out)") ? all.slice(0, 1) : all;
-  const [first, ...later] = deck.getConfig?.().pdfSeparateFragments === false ? steps.slice(-1) : steps;
+  const lastScene = steps.filter((step) => step !== "end").slice(-1);
+  const [first, ...later] = deck.getConfig?.().pdfSeparateFragments === false ? lastScene : steps;
   const copies = later.map(() => page.cloneNode(true) as HTMLElement);
   for (const [i, copy] of copies.entries()) {
     copy.querySelector("[slot=frame]")?.remove();

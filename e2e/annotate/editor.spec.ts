@@ -52,9 +52,16 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await button(page, "Done editing").click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(MARKUP);
   await openScenes(page);
-  await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveText(["1 Before", `2 ${MARKUP}`]);
+  await expect(page.getByRole("list", { name: "Scenes" }).getByRole("button")).toHaveText([
+    "‹ Start",
+    "1 Before",
+    `2 ${MARKUP}`,
+    "› End",
+  ]);
   await expect(page.getByText("These captions came with the run.")).toBeVisible();
   await button(page, /^Present/).click();
+  await expect(page.locator("[data-stands=start] h1")).toHaveText(MARKUP);
+  await page.keyboard.press("PageDown");
   await expect(page.locator("[data-stands='1']")).toContainText("Caption not written by Lockstep");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await page.keyboard.press("PageDown");

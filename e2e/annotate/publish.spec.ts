@@ -89,7 +89,11 @@ test("a writer's story is an offline talk that a clicker drives forwards and bac
     }
     return seen;
   };
+  await expect(page.locator("[data-stands=start]")).toBeVisible();
+  await page.keyboard.press("PageDown");
   const forwards = await walk([0, 1, 2, 3], "PageDown");
   expect(forwards[3]).toContain("is B’s");
+  await expect(page.locator("[data-stands=end]")).toBeVisible();
+  await page.keyboard.press("PageUp");
   expect(await walk([3, 2, 1, 0], "PageUp")).toEqual(forwards.toReversed());
 });

@@ -40,6 +40,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
 
   await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   await page.goto(await page.locator("input[readonly]").inputValue());
+  await page.getByRole("button", { name: /^Next: We lose/ }).click();
   await button(page, "Share").click();
   const [image] = await Promise.all([page.waitForEvent("download"), button(page, "SVG").first().click()]);
   expect(readFileSync(await image.path(), "utf8")).toMatch(/data-log="n3".*I have the lock.*data-key="A"/s);
@@ -65,7 +66,9 @@ test("a captioned crash has the same layers in images, an offline file and revea
   );
   await expect(page.locator("section:has(.fragment)")).toHaveCount(1);
   const slide = page.frameLocator("iframe");
-  await expect(slide.getByRole("heading", { level: 1 })).toHaveText("We lose the leader.");
+  await expect(slide.locator("[data-stands=start]")).toBeVisible();
+  await page.keyboard.press("PageDown");
+  await expect(slide.locator("[data-stands='1'] h1")).toHaveText("We lose the leader.");
   await expectLayers(slide);
   await page.keyboard.press("PageDown");
   await expectVotesToTravel(slide);

@@ -9,15 +9,22 @@ import { OUTAGE, storyLink } from "./stories.ts";
 interface Story {
   readonly name: string;
   readonly named: string;
-  readonly stops: number;
+  /** Their names, in order. */
+  readonly stops: readonly string[];
 }
 
 const builtIn = (id: string): Story => ({
   name: id,
   named: id,
-  stops: NARRATED_STORIES.flatMap((story) => (story.id === id ? stopsOf(story.script) : [])).length,
+  stops: NARRATED_STORIES.flatMap((story) => (story.id === id ? stopsOf(story.script) : [])).map((_, i) =>
+    String(i + 1),
+  ),
 });
-const OWN: Story = { name: "an own story", named: `s=${storyLink("e8-raft-futures", OUTAGE)}`, stops: 3 };
+const OWN: Story = {
+  name: "an own story",
+  named: `s=${storyLink("e8-raft-futures", OUTAGE)}`,
+  stops: ["start", "1", "2", "3", "end"],
+};
 const [PORTRAIT, LANDSCAPE] = [
   { width: 390, height: 844 },
   { width: 844, height: 390 },
@@ -41,7 +48,7 @@ function deckOf(hosts: Hosts, { named }: Story, isPlugin = false, settings = "")
 
 const mainOf = (slide: Locator): Locator => slide.frameLocator("iframe").locator("main");
 
-async function stepTo(page: Page, stop: number): Promise<void> {
+async function stepTo(page: Page, stop: number | string): Promise<void> {
   await page.keyboard.press("PageDown");
   await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", String(stop));
 }
@@ -64,8 +71,8 @@ for (const { story, viewport, query = "", isPlugin = false, tag = [] } of [
   }) => {
     await page.setViewportSize(viewport);
     await page.goto(deckOf(hosts, story, isPlugin) + query);
-    await expect(page.locator(".scroll-snap-point")).toHaveCount(story.stops + 2);
-    for (let stop = 1; stop <= story.stops; stop += 1) await stepTo(page, stop);
+    await expect(page.locator(".scroll-snap-point")).toHaveCount(story.stops.length + 2);
+    for (const stop of story.stops) await stepTo(page, stop);
     await expect(page.locator("iframe")).toBeInViewport({ ratio: 0.99 });
     expect(await mainOf(page.locator("section.present")).evaluate(() => innerWidth)).toBeLessThan(viewport.width);
     await page.keyboard.press("PageDown");
@@ -77,7 +84,7 @@ test("a story goes on playing after the phone is turned", async ({ page, hosts }
   await page.goto(`${deckOf(hosts, builtIn("figure-8"))}#/1`);
   await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", "1");
   // The frame draws its first scene before the deck has connected to it, and has made a fragment of each scene.
-  await expect(page.locator(".lockstep-scene")).toHaveCount(builtIn("figure-8").stops - 1);
+  await expect(page.locator(".lockstep-scene")).toHaveCount(builtIn("figure-8").stops.length - 1);
   for (const viewport of [PORTRAIT, LANDSCAPE, PORTRAIT]) {
     await page.setViewportSize(viewport);
     await expect(page.locator(".scroll-page")).toHaveCount(viewport === PORTRAIT ? 3 : 0);
@@ -96,25 +103,25 @@ for (const { story, isPlugin = false, tag = [] } of [
   test(`?print-pdf has a page for each scene of ${story.name}`, { tag }, async ({ page, hosts }) => {
     await page.goto(`${deckOf(hosts, story, isPlugin)}?print-pdf`);
     const slides = page.locator(".pdf-page [data-lockstep]");
-    await expect(slides).toHaveCount(story.stops);
+    await expect(slides).toHaveCount(story.stops.length);
     for (const [i, slide] of (await slides.all()).entries()) {
       await expect(slide).not.toHaveAttribute("aria-busy");
-      await expect(mainOf(slide)).toHaveAttribute("data-stands", String(i + 1));
+      await expect(mainOf(slide)).toHaveAttribute("data-stands", story.stops[i]!);
     }
     const pdf = await page.pdf({ preferCSSPageSize: true });
-    expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(story.stops + 2);
+    expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(story.stops.length + 2);
     await page.emulateMedia({ media: "print" });
     await expect(mainOf(slides.last())).toHaveCSS("print-color-adjust", "exact");
   });
 
 test("?print-pdf numbers the pages of a story as the deck numbers those of fragments", async ({ page, hosts }) => {
   await page.goto(`${deckOf(hosts, OWN, false, "slideNumber: 'c'")}?print-pdf`);
-  const later = Array.from({ length: OWN.stops - 1 }, (_, i) => `2.${i + 1}`);
+  const later = Array.from({ length: OWN.stops.length - 1 }, (_, i) => `2.${i + 1}`);
   await expect(page.locator(".slide-number-pdf")).toHaveText(["1", "2", ...later, "3"]);
 });
 
 test("?print-pdf has only the last scene if fragments get no pages", async ({ page, hosts }) => {
   await page.goto(`${deckOf(hosts, OWN, false, "pdfSeparateFragments: false")}?print-pdf`);
-  await expect(mainOf(page.locator(".pdf-page [data-lockstep]"))).toHaveAttribute("data-stands", String(OWN.stops));
+  await expect(mainOf(page.locator(".pdf-page [data-lockstep]"))).toHaveAttribute("data-stands", "3");
   await expect(page.locator(".pdf-page")).toHaveCount(3);
 });

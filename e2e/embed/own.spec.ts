@@ -21,7 +21,10 @@ test("a story file plays with its title and captions as plain text, and its link
   hosts.file("outage.lockstep.json", storyFile(RUN, OUTAGE));
   await hosts.mount(page, { src: "outage.lockstep.json", site: hosts.site.slice(0, -1) });
   const frame = page.frameLocator("iframe");
-  expect(await readyOf(page)).toMatchObject({ title: OUTAGE.title, steps: ["step:1", "step:2", "step:3"] });
+  expect(await readyOf(page)).toMatchObject({
+    title: OUTAGE.title,
+    steps: ["start", "step:1", "step:2", "step:3", "end"],
+  });
   await expect(frame.locator("hgroup")).toHaveText(`${OUTAGE.title}Made with Lockstep`);
   const caption = frame.locator("[aria-atomic]");
   await expect(caption).toHaveText(`A follower dies. ${OUTAGE.captions[1].text}`);
@@ -30,7 +33,7 @@ test("a story file plays with its title and captions as plain text, and its link
   expect((await new AxeBuilder({ page }).include("iframe").analyze()).violations).toEqual([]);
 
   await page.evaluate(() => mounted.seek(0.1));
-  await expect(caption).toHaveText("");
+  await expect(caption).toHaveText("Start");
   expect(await page.evaluate(() => mounted.seek("scene:3"))).toMatchObject({ at: 2, step: 3 });
   const link = await page.evaluate(() => mounted.link());
   expect(unpack(link)).toMatchObject({ story: OUTAGE, name: "a follower dies", futures: [{ name: "领导者 <dies>" }] });
@@ -96,7 +99,7 @@ test("a story file, a plain link and a case are reveal.js slides with one fragme
   );
   await expect(page.locator("section:has(.fragment)")).toHaveCount(3);
   const slideOf = (index: number) => page.locator("iframe").nth(index).contentFrame().locator("main");
-  for (const { heading } of OUTAGE.captions) {
+  for (const heading of [OUTAGE.title, ...OUTAGE.captions.map((caption) => caption.heading), OUTAGE.title]) {
     await expect(slideOf(0).getByRole("heading", { level: 1 })).toHaveText(heading);
     await expect(slideOf(0).getByRole("emphasis")).toHaveText(["Made with Lockstep"]);
     await page.keyboard.press("PageDown");

@@ -261,13 +261,14 @@ async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width
   const slide = frame.contentFrame().locator("main");
   const isStoryOnTop = () =>
     page.evaluate(() => document.elementFromPoint(innerWidth / 2, innerHeight / 2)?.localName === "iframe");
-  const press = async (key: string, expected: { slide: number; stop: number }): Promise<void> => {
+  const press = async (key: string, expected: { slide: number; stop: number | string }): Promise<void> => {
     await page.keyboard.press(key);
     await expect(page).toHaveURL(new RegExp(`[#/]${expected.slide}$`));
     // Slidev changes the URL while the last slide still covers the next, and the slide on top gets the next key.
     await expect.poll(isStoryOnTop).toBe(expected.slide === 2);
     await expect(slide).toHaveAttribute("data-stands", String(expected.stop));
   };
+  await press("PageDown", { slide: 2, stop: "start" });
   await press("PageDown", { slide: 2, stop: 1 });
   await expect.poll(() => frame.boundingBox()).toEqual({ x, y: 0, width, height: 720 });
   await press("PageDown", { slide: 2, stop: 2 });
@@ -275,9 +276,10 @@ async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width
   await expect(frame).toBeFocused();
   await press("PageDown", { slide: 2, stop: 3 });
   await slide.getByRole("heading", { level: 1 }).click();
-  await press("PageDown", { slide: 3, stop: 3 });
-  for (const stop of [3, 2, 1]) await press("PageUp", { slide: 2, stop });
-  await press("PageUp", { slide: 1, stop: 1 });
+  await press("PageDown", { slide: 2, stop: "end" });
+  await press("PageDown", { slide: 3, stop: "end" });
+  for (const stop of ["end", 3, 2, 1, "start"]) await press("PageUp", { slide: 2, stop });
+  await press("PageUp", { slide: 1, stop: "start" });
 }
 
 // Installing Marp takes most of the time.

@@ -27,6 +27,7 @@ for (const width of [640, 800])
     await expect.poll(height).toBeGreaterThan(600);
     await frame.getByRole("button", { name: /^Play/ }).click();
     await frame.getByRole("slider").press("End");
+    await frame.getByRole("button", { name: "Previous scene" }).click();
     await expectCleanLayout(page, "own story", page.frames()[1]);
     expect(await height()).toBeLessThanOrEqual(680);
     const caption = (await frame.getByText(TEXT).boundingBox())!;

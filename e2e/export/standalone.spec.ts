@@ -59,7 +59,10 @@ test("a story file plays offline with inert captions, and a clicker drives its t
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
   await page.getByRole("link", { name: "Present" }).click();
   const slide = page.locator("main");
+  await expect(slide).toHaveAttribute("data-stands", "start");
+  await page.keyboard.press("PageDown");
   await expect(slide).toHaveAttribute("data-stands", "1");
+  await expect(page).toHaveURL(/stop=1\b/);
   const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await expect(speaker.getByText("Ask the room.")).toBeVisible();
   for (const [key, stop, text] of [

@@ -19,7 +19,7 @@ const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as c
 
 /** The scenes that Next shows until the lesson ends. Each title must be the one that the button announced. */
 async function walk(player: Explorer["player"]) {
-  const seen = player.state.posterAge === null ? [sceneIndex(player.state)] : [];
+  const seen = [sceneIndex(player.state)];
   for (let move = nextMove(player); move !== null; move = nextMove(player)) {
     await move.run();
     const { chapter, scene } = player.state;

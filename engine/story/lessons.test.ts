@@ -8,6 +8,7 @@ import type { Command } from "../sim/command.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
 import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, clusterAt } from "./facts.ts";
+import { readingSeconds } from "./pace.ts";
 import { recordReplay } from "./record-replay.ts";
 import { LEASE_AND_LEADER } from "./scripts/etcd/lease-and-leader.ts";
 import { REVISIONS } from "./scripts/etcd/revisions.ts";
@@ -16,7 +17,6 @@ import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
 import { MINORITY } from "./scripts/raft/minority.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
 import { plotOf, type ScriptedStory } from "./story-data.ts";
-import { readingSeconds } from "./time-scale.ts";
 
 describe.each(NARRATED_STORIES)("$id", ({ script: { scenes, cases = {} } }) => {
   it("has four to eight scenes, which are read within two minutes", () => {

@@ -45,7 +45,7 @@ describe("the command", () => {
     expect([height, Math.max(...pixels.subarray(0, 3)) < 40]).toEqual([630, true]);
   });
 
-  it("records a scene from its start to its end", async () => {
+  it("records a scene from its start to its still, and rests there", async () => {
     const { clip, span } = await find({
       ...LOOKS,
       source: "figure-8",
@@ -54,7 +54,8 @@ describe("the command", () => {
       to: "scene:2",
     });
     const frames = framesOf(clip, span, LOOKS, { seconds: 5, perSecond: 1 }).map((frame) => frame());
-    expect(new Set(frames).size).toBe(5);
+    expect(new Set(frames.slice(0, 3)).size).toBe(3);
+    expect(frames.slice(-2)).toEqual(Array(2).fill(imageAt(clip, span.to, LOOKS)));
     for (const frame of frames) expect(frame).toContain(clip.scenes[1]?.title[0]);
   });
 

@@ -29,7 +29,8 @@ describe("a story's span", () => {
     [{}, 100_000, 500_000],
     [{ from: "0.15", to: "poster" }, 150_000, 250_000],
     [{ from: "scene:2" }, 300_000, 500_000],
-    [{ to: "step:1" }, 100_000, 299_999],
+    [{ to: "step:1" }, 100_000, 200_000],
+    [{ from: "scene:1", to: "scene:1" }, 200_000, 200_000],
     [{ still: true }, 100_000, 250_000],
     [{ still: true, to: "scene:1" }, 100_000, 200_000],
     [{ still: true, to: "start" }, 100_000, 100_000],
@@ -43,10 +44,19 @@ describe("a story's span", () => {
     [{ from: "" }, '--from is ""'],
     [{ to: "0.6" }, '--to is "0.6"'],
     [{ to: "later", still: true }, '--at is "later"'],
-    [{ from: "0.2", to: "0.2" }, "--from must come before --to."],
+    [{ from: "0.22", to: "0.22" }, "--from must come before --to."],
   ])("for %j is refused", async (request, message) => {
     await expect(found(await story, request)).rejects.toThrow(message);
   });
+});
+
+it.each([
+  [{ still: true, to: "1.3" }, 1_300_000],
+  [{ from: "1.3" }, 1_400_000],
+  [{}, 1_218_342],
+])("a lesson ends on its last still, unless %j names a later time", async (request, to) => {
+  const { clip, span } = await found("figure-8", request);
+  expect([span.to, clip.timeScale.at(-1)!.to >= to]).toEqual([to, true]);
 });
 
 describe("a run without captions", () => {

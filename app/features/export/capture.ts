@@ -1,11 +1,11 @@
 /** Takes images of a playback. */
-import { inMicros, present } from "../../../engine/index.ts";
+import { present } from "../../../engine/index.ts";
 import type { Localized, TimeSpan } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { imageBlob } from "./image.ts";
-import { type Clip, imageAt, labelled, plainClip, STILL_SECONDS } from "./clip.ts";
+import { type Clip, clipOf, imageAt, labelled, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
 import { shownHeads } from "../../views/stage/stack/shown-head.ts";
 import { runTitle } from "../../views/run-title.ts";
@@ -21,13 +21,11 @@ export interface StillOptions extends Appearance {
  * @param seconds how long the span plays, for a run that has no scenes to set its pace
  */
 export async function captureSpan(playback: Playback, span: TimeSpan, lang: Lang, seconds: number): Promise<Clip> {
-  const { narration, bundle, view } = playback.info();
+  const { narration, view } = playback.info();
   const [replay] = await Promise.all([playback.replay(span), narration ?? loadLang(lang)]);
   if (narration === undefined)
     return labelled(plainClip(await titleOf(playback, lang), replay, span, seconds), view.labels);
-  const { heading: title, timeScale, scenes } = narration;
-  const script = bundle?.story.script;
-  return { title, replay, timeScale, scenes, staging: script?.staging, poster: script && inMicros(script.poster) };
+  return clipOf(narration.script, replay, narration.chapter);
 }
 
 /** An image of the current position. */

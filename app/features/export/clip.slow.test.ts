@@ -31,7 +31,8 @@ function clipOfBundle(bundle: LinkResult<StoryBundle>): Clip {
 }
 
 const ownClip = async (run: StorySource): Promise<Clip> => clipOfBundle(await bundleOfRun(run, compute));
-const stillOf = (clip: Clip, scene: number): number => present(clip.scenes.at(scene), "a scene").stillTime;
+const captioned = ({ scenes }: Clip) => scenes.filter(({ edge }) => edge === undefined);
+const stillOf = (clip: Clip, scene: number): number => present(captioned(clip).at(scene), "a scene").stillTime;
 
 function storyClip(id: string): Clip {
   const story = present(
@@ -176,7 +177,8 @@ describe("an author's caption", () => {
 
 describe("any run", () => {
   const expectSound = (clip: Clip): string[] => {
-    const images = clip.scenes.flatMap(({ stillTime }) => [
+    const scenes = [...captioned(clip), ...clip.scenes.filter(({ edge }) => edge)];
+    const images = scenes.flatMap(({ stillTime }) => [
       imageAt(clip, stillTime, LIGHT),
       imageAt(clip, stillTime, DARK_CHINESE, NARROW),
     ]);

@@ -171,8 +171,8 @@ describe("a poster", () => {
 
   it.each([
     ["a story", "poster", () => storyOf(0.135), /^\|What survives a crash\?\|.*\|0\.135 s · Lockstep\|$/],
-    ["a story", "verdict", () => storyOf(0.135), /\|0\.290 s · Lockstep\|$/],
-    ["a story's first chapter", "poster", () => storyOf(9), /\|0\.290 s · Lockstep\|$/],
+    ["a story", "verdict", () => storyOf(0.135), /\|0\.263 s · Lockstep\|$/],
+    ["a story's first chapter", "poster", () => storyOf(9), /\|0\.263 s · Lockstep\|$/],
     ["a case", "poster", caseOf, /^\|Title\|.*\|Outcome\|Lockstep\|$/],
     [
       "a case with an opening",

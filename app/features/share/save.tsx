@@ -13,7 +13,7 @@ import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS } from "../export/clip.ts";
 import { loadFont } from "../export/image.ts";
-import { SECONDS_MAX, secondsOf } from "../export/pacing.ts";
+import { SECONDS_MAX, secondsOf, timedChapter } from "../export/pacing.ts";
 import { snapshotOf } from "../export/snapshot.ts";
 import { fileNameOf, htmlFile, isOwnStory, runFile } from "./files.ts";
 import { MESSAGES } from "./messages.ts";
@@ -122,13 +122,12 @@ function AnimationRow({ info, strings, gifRequests, onSave }: AnimationRowProps)
   const [typed, setTyped] = useState({ from: String(start), to: String(end), lasts: "" });
   const chosen = typedSpan(Number(typed.from), Number(typed.to), info.span);
   const span = chosen ?? info.span;
-  const usual = Math.max(1, Math.ceil(info.narration === undefined ? PLAIN_SECONDS : secondsOf(info.narration, span)));
+  const timed = info.narration && timedChapter(info.narration.script, info.narration.chapter);
+  const usual = Math.max(1, Math.ceil(timed ? secondsOf(timed, span) : PLAIN_SECONDS));
   const seconds = Number(typed.lasts || usual);
   const fits = chosen !== null && seconds > 0 && seconds <= SECONDS_MAX;
   const [wasRefused, setRefused] = useState(false);
-  const isStack = info.narration
-    ? info.narration.scenes.some(({ show }) => show === "stack")
-    : info.proposed !== undefined;
+  const isStack = timed ? timed.scenes.some(({ show }) => show === "stack") : info.proposed !== undefined;
   // A story has been recorded as a whole.
   const recorded = info.narration ? info.span : span;
   const save = (as: AnimationRequest["as"]): void => {

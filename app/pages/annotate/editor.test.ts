@@ -34,7 +34,9 @@ const TWO_CAPTIONS = {
 };
 
 const scenesOf = ({ state }: Editor) =>
-  state.playback.state.chapter.scenes.map(({ title, stillTime }) => `${title[0]}@${stillTime / SECOND}`);
+  state.playback.state.chapter.scenes
+    .filter(({ edge }) => !edge)
+    .map(({ title, stillTime }) => `${title[0]}@${stillTime / SECOND}`);
 
 describe("the editor", () => {
   it("keeps captions in order of time, inside the story and apart from each other", async () => {

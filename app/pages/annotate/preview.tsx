@@ -1,8 +1,8 @@
 /** The story as readers see it, at the editor's playhead. */
-import { isCaptionDue } from "../../../engine/replay.ts";
-import { captionTime } from "../../playback/replay/state.ts";
+import { isTravelling } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useCodeViews } from "../../views/story/lazy-views.ts";
+import { SceneCount } from "../../views/story/scene-count.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { FittedStage } from "../../views/story/stage/fitted-stage.tsx";
 import { useTalkStrings } from "../talk/messages.ts";
@@ -16,7 +16,7 @@ export function Preview() {
   const { title, scenes } = useReplayState(({ chapter }) => chapter);
   const index = useReplayState(({ scene }) => scene);
   const scene = scenes[index];
-  const isDue = useReplayState((state) => scene !== undefined && isCaptionDue(scene, captionTime(state)));
+  const isPassed = useReplayState(isTravelling);
   const failure = useEditorState((state) => state.failure);
   const code = useCodeViews(useReplayPlayback().story);
   return (
@@ -30,12 +30,14 @@ export function Preview() {
       </div>
       <div className={css["card"]}>
         <h3>{strings.of(title)}</h3>
-        <small>{count(index + 1, scenes.length)}</small>
+        <small>
+          <SceneCount format={count} />
+        </small>
         <div className={css["room"]} inert>
           <FittedStage />
         </div>
-        <p className={css["caption"]}>
-          <b>{isDue && scene ? strings.of(scene.title) : null}</b> {isDue && scene ? strings.of(scene.text) : null}
+        <p className={css["caption"]} data-passed={isPassed ? "" : undefined}>
+          <b>{scene && strings.of(scene.title)}</b> {scene && strings.of(scene.text)}
         </p>
         {code && <code.StoryCode />}
       </div>

@@ -21,9 +21,10 @@ it.each(NARRATED_STORIES.map((story, i) => [story.id, i % 2 === 0 ? "en" : "zh-C
     const own = link.ok ? await openOwnStory(link.value, compute) : link;
     if (!own.ok) throw new Error(JSON.stringify(own.problem));
     const { chapter, replay } = solveChapter(replayOf, story, 0);
-    const titles = (scenes: typeof chapter.scenes) => scenes.map(({ title }) => title[lang === "en" ? 0 : 1]);
+    const titles = (scenes: typeof chapter.scenes) =>
+      scenes.filter(({ edge }) => !edge).map(({ title }) => title[lang === "en" ? 0 : 1]);
     expect(titles(layOut(own.value.story.script, 0, own.value.replay).scenes)).toEqual(titles(chapter.scenes));
-    expect(own.value.replay.account.writes).toEqual(replay.account.writes.filter(({ at }) => at <= chapter.to));
+    expect(own.value.replay.account.writes).toEqual(replay.account.writes.filter(({ at }) => at <= chapter.tailTo));
     expect(own.value.story.script.staging?.lines?.length).toBe(story.script.staging?.lines?.length);
   },
 );

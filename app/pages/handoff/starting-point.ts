@@ -8,6 +8,7 @@ import {
   type Localized,
   type Replay,
   type StoryScript,
+  withTail,
 } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
@@ -48,7 +49,7 @@ export async function fromStory(player: ReplayPlayback, lang: Lang): Promise<Sha
   const { story, plot, state } = player;
   const { first } = state.chapter;
   const replay = isEdited ? state.replay : await solvedReplay(player);
-  const chapter = layOut(story.script, first, replay);
+  const chapter = withTail(layOut(story.script, first, replay));
   const run = await player.compute((engine) => engine.recordingAt(plot, replay.userActions, chapter.to));
   return { ...run, view: {}, story: { ...annotationOf(story.script, chapter, lang), origin: plot.startsAt / SECOND } };
 }
@@ -66,7 +67,8 @@ function solvedReplay(player: ReplayPlayback): Promise<Replay> {
 function annotationOf({ staging }: StoryScript, { heading, from, to, scenes }: Chapter, lang: Lang): Annotation {
   const plain = (text: Localized): string => oneLine(localize(text, lang));
   let before = from - 1;
-  const captions = scenes.flatMap(({ title, text, note, show, stillTime, moment }): Caption[] => {
+  const captions = scenes.flatMap(({ title, text, note, show, stillTime, moment, edge }): Caption[] => {
+    if (edge !== undefined) return [];
     // Two scenes can have the same still frame, but two captions cannot have the same time.
     before = Math.max(before + 1, stillTime);
     const caption = {

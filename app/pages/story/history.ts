@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
 import { stepOfStory } from "../../../engine/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
-import { sceneEntry, sceneIndex } from "../../playback/replay/state.ts";
+import { sceneIndex } from "../../playback/replay/state.ts";
 import { finishSteps } from "../../shared/progress.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
@@ -20,14 +20,13 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
   const scene = Number(queryParam("scene")) - 1;
   const place = v.safeParse(PlaceSchema, currentEntry().place);
   if (scene in player.story.script.scenes) {
-    const { playing } = player.state;
     await (place.success ? player.open(scene) : player.reach(scene));
     if (place.success && place.output.actions.length > 0)
       await player.redo(place.output.actions, place.output.isTurnSkipped);
-    if (place.success) await player.seek(place.output.at);
-    if (place.success || !playing) player.pause();
-    // A paused scene shows the frame that its text describes.
-    if (!place.success && !playing) player.scrub(sceneEntry(player.state, player.state.scene, false));
+    if (place.success) {
+      await player.seek(place.output.at);
+      player.pause();
+    } else if (queryParam("autoplay") === "0") player.showStill(player.state.scene);
   }
   keepProgress(player);
   let saved = "";
@@ -35,8 +34,6 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
   let savedActions = player.state.replay.userActions;
   player.subscribe(() => {
     const { state } = player;
-    // The poster is not a place that the reader has reached.
-    if (state.posterAge !== null) return;
     const now = `${sceneIndex(state)} ${state.playing} ${state.isTurnSkipped}`;
     if (now === saved && state.replay.userActions === savedActions) return;
     saved = now;
@@ -51,7 +48,7 @@ function keepProgress(player: ReplayPlayback): void {
   const step = stepOfStory(id);
   let isDone = placeOf(step) === 0;
   const check = (): void => {
-    if (isDone || player.state.posterAge !== null || sceneIndex(player.state) !== script.scenes.length - 1) return;
+    if (isDone || sceneIndex(player.state) !== script.scenes.length - 1) return;
     isDone = true;
     finishSteps(step);
   };

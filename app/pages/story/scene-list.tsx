@@ -1,5 +1,5 @@
 /** All scenes of a story, chapter by chapter. Those that the reader has passed in this chapter also have their text. */
-import type { Localized } from "../../../engine/replay.ts";
+import type { Edge, Localized } from "../../../engine/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
@@ -9,6 +9,7 @@ import { LESSON_MESSAGES } from "./messages.ts";
 
 interface Row {
   readonly index: number | null;
+  readonly edge?: Edge;
   readonly title: Localized;
   readonly text: Localized;
   /** Its place in the chapter on screen. A scene of another run has none. */
@@ -38,8 +39,9 @@ export function SceneList() {
   return (
     <ol className={css["scenes"]} aria-label={strings.scenes}>
       {rows.map((row, i) => {
-        const { index, title, text, place } = row;
+        const { index, edge, title, text, place } = row;
         const above = headingOf(row);
+        const label = edge ? strings.edges[edge] : strings.of(title);
         const isCurrent = place === now;
         return (
           <li
@@ -53,11 +55,9 @@ export function SceneList() {
               aria-current={isCurrent}
               onClick={() => void (place === undefined ? player.reach(index ?? 0) : player.show(place))}
             >
-              <SceneNumber n={index === null ? null : index + 1} present={isCurrent} />{" "}
+              <SceneNumber n={index === null ? null : index + 1} edge={edge} present={isCurrent} />{" "}
               {/* Who leads in another run is not known until that run is simulated. */}
-              {place === undefined
-                ? strings.of(title).replace("{leader}", LESSON_MESSAGES[strings.lang].leader)
-                : strings.of(title)}
+              {place === undefined ? label.replace("{leader}", LESSON_MESSAGES[strings.lang].leader) : label}
             </button>
             {place !== undefined && place < now && <p>{strings.of(text)}</p>}
           </li>

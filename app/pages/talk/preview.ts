@@ -31,7 +31,7 @@ export async function previewOf(presentation: PresentationPlayback, place: numbe
   const events = replayLanes(replay, strings.lang)
     .flatMap(({ name, bands }) => bands.flatMap((band) => eventsOf(name, band, strings)))
     .map((one) => ({ ...one, after: playbackTimeAt(timeScale, one.at) - from }))
-    .filter(({ at, after }) => at >= chapter.from && at < chapter.to && after >= 0 && after < to - from)
+    .filter(({ at, after }) => at >= chapter.from && at <= chapter.to && after >= 0 && after <= to - from)
     .toSorted((a, b) => a.after - b.after);
   const cues: { after: number; lines: { text: string; isAnomaly: boolean }[] }[] = [];
   for (const { after, ...line } of events) {
@@ -40,5 +40,5 @@ export async function previewOf(presentation: PresentationPlayback, place: numbe
     else cues.push({ after, lines: [line] });
   }
   const scene = chapter.scenes[segmentAt(timeScale, stop.outcome ? from : to).scene];
-  return { n: stop.index + 1, of: script.scenes.length, scene, lasts: to - from, cues };
+  return { n: stop.index + 1, edge: stop.edge, of: script.scenes.length, scene, lasts: to - from, cues };
 }

@@ -31,7 +31,7 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
       <Clocks minutes={minutes} />
       <main className={css["notes"]}>
         <h1>
-          <SceneNumber n={index + 1} present /> {strings.of(scene.title)}
+          <SceneNumber n={index + 1} edge={scene.edge} present /> {strings.of(scene.title)}
         </h1>
         <p>{strings.of(scene.note ?? scene.text)}</p>
       </main>
@@ -41,7 +41,8 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
           <div>{black ? null : <Slide key={presentation.story.id} presentation={presentation} />}</div>
         </div>
         <h2>
-          {talkStrings.next} <span>{next && talkStrings.count(next.n, next.of)}</span>
+          {talkStrings.next}{" "}
+          <span>{next && (next.edge ? strings.edges[next.edge] : talkStrings.count(next.n, next.of))}</span>
         </h2>
         {next?.scene && <h3>{strings.of(next.scene.title)}</h3>}
         <p>{next === null ? talkStrings.last : next?.scene && strings.of(next.scene.caption ?? next.scene.text)}</p>

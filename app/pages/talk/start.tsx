@@ -42,7 +42,7 @@ export async function startTalk(
     bundles.map((bundle) => createPresentation(bundle, computeOnWorker, { loadViews: loadViewsFor })),
     leave,
   );
-  await talk.begin(Number(given.get("stop")) || 1);
+  await talk.begin(given.get("stop"));
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));
   renderRoot(root, <AudienceView talk={talk} minutes={Number(given.get("minutes"))} />);
@@ -56,7 +56,7 @@ function AudienceView({ talk, minutes }: { readonly talk: Talk; readonly minutes
   usePageTitle(topicAndTitle(presentation.story.script.topic, title, strings.lang));
   useEffect(() => {
     // Store the position in the URL, so that a reload resumes the talk.
-    setFragmentParam("stop", String(talk.stopsBefore(presentation) + stop + 1));
+    setFragmentParam("stop", talk.nameOf(presentation, stop));
     presentation.prepare();
   }, [talk, presentation, stop]);
   return (

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { present } from "../../../engine/index.ts";
 import { crashLeader, type Playback } from "../../playback/playback.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
+import { type Stop, stopName } from "../../playback/replay/stops.ts";
 import { directionOf, isBrowserShortcut } from "./keys.ts";
 
 interface Screens {
@@ -28,17 +29,18 @@ export class Talk {
     }));
   }
 
-  stopsBefore(presentation: PresentationPlayback): number {
-    return this.presentations
-      .slice(0, this.presentations.indexOf(presentation))
-      .reduce((sum, { stops }) => sum + stops.length, 0);
+  /** The name of the stop that a story is at, for the URL. */
+  nameOf(presentation: PresentationPlayback, stop: number): string {
+    return stopName(this.#stops, this.#stopsBefore(presentation) + stop);
   }
 
-  /** @param stop counted through all stories, from 1 */
-  async begin(stop: number): Promise<void> {
-    const presentation =
-      this.presentations.findLast((one) => this.stopsBefore(one) < stop) ?? this.store.getState().presentation;
-    await this.#enter(presentation, Math.floor(stop) - 1 - this.stopsBefore(presentation), false);
+  /** @param name see `stopName`. A number beyond the last stands for the last, and anything else for the talk's start. */
+  async begin(name: string | null): Promise<void> {
+    const stops = this.#stops;
+    const place = stops.findLastIndex(({ edge }, i) =>
+      edge ? edge === name : Number(stopName(stops, i)) <= Number(name),
+    );
+    await this.#jumpTo(Math.max(0, place));
   }
 
   press(event: KeyboardEvent): void {
@@ -47,7 +49,7 @@ export class Talk {
     if (isBrowserShortcut(event) || isSliding) return;
     const { presentation, black } = this.store.getState();
     const [key, direction] = [event.key.toLowerCase(), directionOf(event)];
-    const numbered = presentation.stops.findIndex(({ index }) => String(index + 1) === key);
+    const numbered = presentation.stops.findIndex(({ index, edge }) => edge === undefined && String(index + 1) === key);
     if (key === "b" || key === "." || (black && direction !== undefined)) this.#setBlank(!black);
     else if (direction !== undefined && event.shiftKey) stepToChange(presentation, direction);
     else if (direction !== undefined) void this.#navigate(direction);
@@ -57,10 +59,29 @@ export class Talk {
     else if (key === "escape" && this.#leave !== undefined && presentation.state.replay.userActions.length === 0)
       this.#leave();
     else if (key === "escape") void presentation.go(presentation.progress.getState().stop);
-    else if (key === "home" || key === "end") void this.begin(key === "home" ? 1 : Number.POSITIVE_INFINITY);
+    else if (key === "home" || key === "end") void this.#jumpTo(key === "home" ? 0 : this.#stops.length - 1);
     else if (numbered >= 0) void presentation.go(numbered);
     else return;
     event.preventDefault();
+  }
+
+  get #stops(): Stop[] {
+    return this.presentations.flatMap(({ stops }) => stops);
+  }
+
+  #stopsBefore(presentation: PresentationPlayback): number {
+    return this.presentations
+      .slice(0, this.presentations.indexOf(presentation))
+      .reduce((sum, { stops }) => sum + stops.length, 0);
+  }
+
+  /** @param place counted through all stories, from 0 */
+  async #jumpTo(place: number): Promise<void> {
+    const presentation = present(
+      this.presentations.findLast((one) => this.#stopsBefore(one) <= place),
+      "a story",
+    );
+    await this.#enter(presentation, place - this.#stopsBefore(presentation), false);
   }
 
   /** Playback is frozen while the screen is blank, so the audience misses nothing. */

@@ -23,9 +23,7 @@ const placeOf = ({ state }: Presentation) => ({
   playing: state.playing,
 });
 
-const STILLS = NARRATED_STORIES.flatMap(({ id, script }) =>
-  script.scenes.flatMap(({ still }, index) => (still === undefined ? [] : { id, index })),
-);
+const STILLS = NARRATED_STORIES.flatMap(({ id, script }) => script.scenes.map((_, index) => ({ id, index })));
 
 describe("a clicker", () => {
   it.each(NARRATED_STORIES.map(({ id }) => id))(

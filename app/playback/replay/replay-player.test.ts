@@ -10,7 +10,7 @@ import { cardText } from "../../views/story/stage/card-text.ts";
 import { computeInPage } from "../testing.ts";
 import { backMove, nextMove } from "./moves.ts";
 import { ReplayPlayer } from "./replay-player.ts";
-import { isOver } from "./state.ts";
+import { isOver, isResting, isTravelling } from "./state.ts";
 
 const replay = recordReplay(ALL_SYSTEMS, TWO_OWNERS);
 const player = (compute = computeInPage, autoplay = true) =>
@@ -18,16 +18,70 @@ const player = (compute = computeInPage, autoplay = true) =>
 const title = ({ state }: ReplayPlayer) => state.chapter.scenes[state.scene]?.title[0];
 const crash = (id: string) => ({ type: "crash", process: id as ProcessId }) as const;
 
+/** Lets a minute pass, and returns the titles that were on screen. */
+function watch(storyPlayer: ReplayPlayer) {
+  const seen = new Set<string | undefined>();
+  for (let tenths = 0; tenths < 600; tenths += 1) {
+    storyPlayer.pass(0.1);
+    seen.add(title(storyPlayer));
+  }
+  return [...seen];
+}
+
+const TITLES = TWO_OWNERS.script.scenes.map((scene) => scene.title[0]);
+const isOnStill = ({ state }: ReplayPlayer) => isResting(state) && !state.playing;
+
 describe("a story", () => {
-  it("shows the poster frame, rewinds, and plays four scenes without an engine", () => {
+  it("plays its first scene without an engine, and waits", () => {
     const storyPlayer = player(() => Promise.reject(new Error("asked")));
-    storyPlayer.pass(1.9);
-    expect(storyPlayer.state.scene).toBe(2);
-    storyPlayer.pass(0.8);
-    const seen = new Set<number>();
-    for (; storyPlayer.state.playing; storyPlayer.pass(0.1)) seen.add(storyPlayer.state.scene);
-    expect([...seen]).toEqual([0, 1, 2, 3]);
-    expect(isOver(storyPlayer.state)).toBe(true);
+    expect(storyPlayer.state).toMatchObject({ playbackTime: 0, playing: true });
+    expect([watch(storyPlayer), isOnStill(storyPlayer)]).toEqual([TITLES.slice(0, 1), true]);
+  });
+
+  it("after Next travels under the old caption, plays one scene, and waits", async () => {
+    const storyPlayer = player();
+    watch(storyPlayer);
+    await nextMove(storyPlayer)?.run();
+    expect(isTravelling(storyPlayer.state)).toBe(true);
+    expect([watch(storyPlayer), isOnStill(storyPlayer)]).toEqual([TITLES.slice(0, 2), true]);
+  });
+
+  it("jumps to the still that it is heading for at a second Next", async () => {
+    const storyPlayer = player();
+    for (const scene of [0, 1, 2]) {
+      if (scene > 0) await nextMove(storyPlayer)?.run();
+      await nextMove(storyPlayer)?.run();
+      expect([storyPlayer.state.scene, isOnStill(storyPlayer)]).toEqual([scene, true]);
+    }
+  });
+
+  it("after Play goes on by itself to its last still, and a Next on the way makes it wait again", async () => {
+    const storyPlayer = player();
+    watch(storyPlayer);
+    storyPlayer.play();
+    expect(isTravelling(storyPlayer.state)).toBe(true);
+    expect(watch(storyPlayer)).toEqual(TITLES.slice(0, 4));
+    expect([isOver(storyPlayer.state), isOnStill(storyPlayer)]).toEqual([true, true]);
+    storyPlayer.play();
+    await nextMove(storyPlayer)?.run();
+    expect(watch(storyPlayer)).toEqual(TITLES.slice(0, 1));
+  });
+
+  it("is over while the reader waits on its last still", () => {
+    const storyPlayer = player();
+    const overAt = [2, 3].map((scene) => {
+      storyPlayer.showStill(scene);
+      return isOver(storyPlayer.state);
+    });
+    expect(overAt).toEqual([false, true]);
+  });
+
+  it("opens at a time after its last still", async () => {
+    const storyPlayer = player();
+    const { to, tailTo } = storyPlayer.state.chapter;
+    const at = Math.round((to + tailTo) / 2);
+    await storyPlayer.seek(TWO_OWNERS.startsAt + at);
+    expect([at > to, storyPlayer.state.at, isTravelling(storyPlayer.state)]).toEqual([true, at, true]);
   });
 
   it("keeps a chosen speed in its next chapter", async () => {
@@ -38,30 +92,47 @@ describe("a story", () => {
     expect(storyPlayer.state.playbackTime).toBe(3);
   });
 
-  it("with reduced motion waits for play, and then starts from the beginning", () => {
+  it("with reduced motion shows only stills until Play", async () => {
     const storyPlayer = player(computeInPage, false);
-    storyPlayer.pass(10);
-    expect(storyPlayer.state.scene).toBe(2);
+    expect([storyPlayer.state.scene, isOnStill(storyPlayer)]).toEqual([0, true]);
+    await nextMove(storyPlayer)?.run();
+    expect([storyPlayer.state.scene, isOnStill(storyPlayer)]).toEqual([1, true]);
     storyPlayer.toggle();
-    expect(storyPlayer.state).toMatchObject({ scene: 0, playing: true });
+    expect(watch(storyPlayer)).toEqual(TITLES.slice(1, 4));
   });
 
-  it("steps through all its scenes with a clicker, forwards and back to the same positions", async () => {
+  it("steps through all its scenes with a clicker, and goes back through their stills", async () => {
     const storyPlayer = player();
-    await storyPlayer.show(0);
-    const titles = [title(storyPlayer)];
-    for (const step of [1, 1, 1, 1, 1, 1, 1, -1, -1, -1, -1, -1, -1, -1]) {
-      await (step > 0 ? nextMove(storyPlayer)?.run : backMove(storyPlayer))?.();
-      titles.push(title(storyPlayer));
+    const places = [];
+    for (const step of [0, 1, 1, 1, 1, 1, 1, 1, -1, -1, -1, -1, -1, -1, -1]) {
+      if (step !== 0) await (step > 0 ? nextMove(storyPlayer)?.run : backMove(storyPlayer))?.();
+      if (step >= 0) watch(storyPlayer);
+      expect(isOnStill(storyPlayer)).toBe(true);
+      places.push([title(storyPlayer), storyPlayer.state.at]);
     }
-    expect(titles.slice(0, 8)).toEqual(TWO_OWNERS.script.scenes.map((scene) => scene.title[0]));
-    expect(titles).toEqual(titles.toReversed());
+    expect(places.slice(0, 8).map(([text]) => text)).toEqual(TITLES);
+    expect(places).toEqual(places.toReversed());
   });
+});
+
+it("a crash during a rest shows its election without a click, also if a scene of the script comes first", async () => {
+  const storyPlayer = player();
+  storyPlayer.showStill(0);
+  await storyPlayer.dispatch(crash("n1"));
+  expect(watch(storyPlayer)).toEqual([
+    "You crashed n1.",
+    "A pauses just before it writes.",
+    "n3 asks for pre-votes.",
+    "n3 leads term 2.",
+    "The lease expires. B is next.",
+  ]);
+  expect(isOnStill(storyPlayer)).toBe(true);
 });
 
 describe("a user action", () => {
   it("holds time until the engine answers; a second one meanwhile is not lost", async () => {
     const storyPlayer = player();
+    storyPlayer.showStill(2);
     const { at } = storyPlayer.state;
     const both = [storyPlayer.dispatch(crash("n1")), storyPlayer.dispatch(crash("n2"))];
     storyPlayer.pass(5);
@@ -73,6 +144,7 @@ describe("a user action", () => {
 
   it("in the past discards the user's later actions", async () => {
     const storyPlayer = player();
+    storyPlayer.showStill(2);
     await storyPlayer.dispatch(crash("n1"));
     await storyPlayer.show(1);
     await storyPlayer.dispatch(crash("n3"));

@@ -1,4 +1,6 @@
 import { useStore } from "zustand";
+import { useShallow } from "zustand/react/shallow";
+import { drawnTime } from "../../../engine/replay.ts";
 import { usePlayback } from "../use.ts";
 import type { ReplayPlayback } from "./controls.ts";
 import type { ReplayState } from "./state.ts";
@@ -11,7 +13,9 @@ export function useReplayState<Value>(select: (state: ReplayState) => Value): Va
   return useStore(useReplayPlayback().store, select);
 }
 
-/** Renders the component on every animation frame. */
+/** Renders the component on every animation frame. During a rest, its playback time stands still too. */
 export function useReplayFrame(): ReplayState {
-  return useReplayState((state) => state);
+  return useReplayState(
+    useShallow((state) => ({ ...state, playbackTime: drawnTime(state.timeScale, state.playbackTime) })),
+  );
 }

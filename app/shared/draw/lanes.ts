@@ -4,7 +4,7 @@
  * A band's outline shows what a client believes. Its fill shows how much of the lease is actually left.
  */
 import type { Micros } from "../../../engine/index.ts";
-import { lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
+import { isRest, lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
 import type { BandKind } from "./band-kinds.ts";
 
 /** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */
@@ -46,9 +46,11 @@ export function linearAxis({ from, to }: TimeSpan, left: number, width: number):
 /** On this axis, width is playback time, so a slowed moment is wide. */
 export function playbackAxis(timeScale: TimeScale, left: number, width: number): TimeAxis {
   const scale = width / lengthOf(timeScale);
+  const last = timeScale.at(-1);
   return {
     from: timeScale[0]?.from ?? 0,
-    to: timeScale.at(-1)?.to ?? 0,
+    // A rest shows its instant up to the next microsecond.
+    to: last === undefined ? 0 : last.to + Number(isRest(last)),
     xOf: (at) => left + playbackTimeAt(timeScale, at) * scale,
     breaks: timeScale.map(({ from }) => from),
   };

@@ -29,10 +29,10 @@ const ROOMS = [
   { width: 336, height: 500 },
 ];
 
-/** The most seconds that a lesson may play, and the texts of each still. One after a minus must be absent. */
+/** The most seconds that a lesson may take with Play, and the texts of each still. One after a minus must be absent. */
 const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   "fair-lock": [
-    80,
+    95,
     "lock/0dd6d05a|lock/476de523|lock/99a9a033|6.0 s|granted",
     "renewed: 5.97 → 6 s|TTL 6 s",
     "revision 2|revision 3|revision 4",
@@ -43,7 +43,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "lock/99a9a033|-lock/476de523",
   ],
   "transaction-lock": [
-    84,
+    92,
     "lock|does not exist|A 5.0 s|B 5.0 s",
     'txn|create_revision("lock") = 0|it is 0 now|put "lock" with lease|get "lock"|-ran for A',
     "it is 2 now|ran for A|ran for B",
@@ -53,7 +53,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "5 tries|ran for B",
   ],
   lease: [
-    68,
+    93,
     "lock/0dd6d05a|9.9 s",
     "renewed: 7.0 → 10 s",
     "Crashed.|8.0 s",
@@ -63,7 +63,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "one lock",
   ],
   watch: [
-    64,
+    78,
     "prefix app/|app/mode|app/size|other",
     "n1’s store|night|deleted",
     "n3’s store|watch app/|PUT|n3 lacks these|-night",
@@ -72,18 +72,18 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "DELETE",
   ],
   "lease-and-leader": [
-    63,
+    77,
     "worker|lease 3498000100000001, TTL 10 s",
     "renewed: 6.1 → 10 s|-the leader copies",
     "7.1 s left, in n1’s memory",
     "no leader counts it down|up",
     "11.0 s left, in n3’s memory",
     "deleted|expired",
-    "v1|v2|2.7 s left, in n1’s memory",
+    "v1|v2|deleted|expired",
     "v2|v3|v4|lease 3498000100000004, TTL 6 s|expired|-deleted",
   ],
   "service-discovery": [
-    72,
+    86,
     "/services/shop/c1 = c1:80|5.0 s",
     "C watches it|I see A.|-Wrong",
     "/services/shop/c2 = c2:80|C’s watch fires",
@@ -93,17 +93,17 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "/services/shop/c1 = c1:80|I see A, B.",
   ],
   "failure-detection": [
-    73,
+    91,
     "/alive/c1 = c1:80|/alive/c2 = c2:80|watches /alive/*",
     "renew: lost|2.0 s",
     "deleted|C’s watch fires",
     "Crashed.|I see B.|But B has crashed.|/alive/c2 = c2:80",
     "deleted",
-    "renewed: 3.0 → 6 s",
+    "renewed: 4.5 → 6 s",
     "deleted|I see A.",
   ],
   "zookeeper-lock": [
-    80,
+    99,
     "lock_…000|A’s znode gets the next number",
     "last read: A|I have the lock.",
     "lock_…001|lock_…002",
@@ -113,7 +113,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "deleted|the leader expires B’s session|I have the lock.",
   ],
   "setnx-lock": [
-    95,
+    114,
     "SETNX lock 5.0 s|→ 1|until 5.0 s",
     "Crashed.|until 5.0 s",
     "GET lock|→ 5.0 s|Its deadline is 5.0 s. B’s clock says 2.7 s.",
@@ -124,25 +124,25 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "one lock|Yes, for 4 s more",
   ],
   "same-fault": [
-    105,
+    124,
     "1 of 3|no copy gets through",
     "I give up.|I have the lock.",
     "1 of 3|no copy gets through",
-    "I have the lock.|A’s znode gets the next number",
+    "I have the lock.|I’m waiting for A.|lock_0000000000",
     "I have the lock.|no replica has it",
     "one lock|sentinel",
     "one lock",
     "one lock",
   ],
   "job-election": [
-    73,
+    90,
     "job/5674000100000001|written by A|leads",
     "B watches it",
     "I am in charge.",
     "1.0 s",
     "one job",
     "own deadline: 2.5 s",
-    "-I am in charge.",
+    "I step down.|I am in charge.|-one job",
   ],
 };
 

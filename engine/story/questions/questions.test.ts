@@ -28,16 +28,17 @@ const controlNamed = (control: string) =>
     control,
   );
 
-function shownBy(run: Run): { replay: Replay; span: TimeSpan } {
+/** An event must come before the reader stops watching. An invariant must hold up to `tailTo`, which is later. */
+function shownBy(run: Run): { replay: Replay; span: TimeSpan; tailTo: number } {
   if ("control" in run) {
     const replay = replayOf(controlNamed(run.control).plot(run.value));
-    return { replay, span: { from: 0, to: replay.endsAt } };
+    return { replay, span: { from: 0, to: replay.endsAt }, tailTo: replay.endsAt };
   }
   const story = storyNamed(run.story);
   const first = present(chapterOf(story.script, run.scene - 1)[0], "the chapter");
   const { replay, chapter } = solveChapter(replayOf, story, first);
   const scene = chapter.scenes.find(({ index }) => index === run.scene - 1);
-  return { replay, span: { from: present(scene, "the scene").from, to: chapter.to } };
+  return { replay, span: { from: present(scene, "the scene").from, to: chapter.to }, tailTo: chapter.tailTo };
 }
 
 /** Every value of the same slider, or every scene of the same story. */
@@ -47,8 +48,8 @@ function variantsOf(run: Run): Run[] {
 }
 
 function holdsIn(claim: SceneClaim, run: Run): boolean {
-  const { replay, span } = shownBy(run);
-  return witnessedAt([claim], replay, span) !== null && violatedAt([claim], replay, span) === null;
+  const { replay, span, tailTo } = shownBy(run);
+  return witnessedAt([claim], replay, span) !== null && violatedAt([claim], replay, { ...span, to: tailTo }) === null;
 }
 
 /** An event must not have happened before the run starts, and an invariant must be violated by a variant of the run. */

@@ -31,6 +31,8 @@ export interface FrameText {
   readonly detail?: string | undefined;
   /** An author's caption may be of any length, so it wraps. */
   readonly isAuthored?: boolean;
+  /** The run has left the caption's moment, so the caption is grey. */
+  readonly isPassed?: boolean;
   readonly time?: string;
 }
 
@@ -86,14 +88,15 @@ export function drawFrame(style: DrawStyle, frame: ImageFrame, frameText: FrameT
       );
   const foot = lines.length > 0 ? middleOf(0) : rule + (isNarrow ? 24.5 : 20.5);
   const sign = time === undefined ? "Lockstep" : `${time} · Lockstep`;
+  const faded = frameText.isPassed && { fill: style["ink-3"] };
   const plain = { size: isNarrow ? 13 : 15, fill: style.ink, room: inside.width - (isNarrow ? 0 : SIGN_WIDTH) };
   return svgDocument(style, width, height, caption === "" ? title : `${title} — ${caption}`, [
     drawTitle(style, frame, title),
     shapes,
     path(`M0 ${rule}H${width}`, stroke(style.line, 1)),
     lines.length > 0
-      ? lines.map(({ line, type }, i) => text(line, inside.x, middleOf(i), type))
-      : twoLines(caption, inside.x, foot, plain),
+      ? lines.map(({ line, type }, i) => text(line, inside.x, middleOf(i), { ...type, ...faded }))
+      : twoLines(caption, inside.x, foot, { ...plain, ...faded }),
     !isNarrow && text(sign, width - inside.x, foot, { size: 13, fill: style["ink-2"], anchor: "end" }),
   ]);
 }

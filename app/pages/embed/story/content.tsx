@@ -4,7 +4,7 @@ import { localize, oneLine } from "../../../i18n/messages.ts";
 import { currentLang } from "../../../i18n/store.ts";
 import { isControl, type PresentationPlayback } from "../../../playback/replay/controls.ts";
 import { createPresentation } from "../../../playback/replay/create-presentation.ts";
-import { isFinished, sceneIndex } from "../../../playback/replay/state.ts";
+import { isFinished, isTravelling, isWaiting, sceneIndex } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
 import { loadViewsFor } from "../../../views/story/lazy-views.ts";
@@ -12,7 +12,6 @@ import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
 import { pauseFor, reportAction, useFrame } from "../state.ts";
-import { showsCaption } from "./caption.tsx";
 import { ControlView } from "./control.tsx";
 import { Marks } from "./marks.ts";
 import { type FullPage, StoryView, whyStopped } from "./view.tsx";
@@ -30,7 +29,7 @@ export class StoryContent implements EmbedContent {
   readonly view: ReactNode;
   readonly #marks: Marks;
   readonly #at: Mark | undefined;
-  /** The playback time of the poster. A scene that the options name is shown at its end until it is played. */
+  /** The playback time of the poster. A scene that the options name is shown at its still until it is played. */
   #posterTime: number | null = null;
 
   constructor({ bundle, page }: StorySubject, { at, until, speed }: EmbedOptions) {
@@ -44,6 +43,8 @@ export class StoryContent implements EmbedContent {
     this.#marks = new Marks(this.playback);
     // A link asks for its story with `at=start`, and its first frame would make an empty poster.
     this.#at = bundle.own !== undefined && at === "start" ? undefined : at;
+    if (until !== undefined) this.#marks.include(until);
+    if (!isControl(this.playback)) this.#marks.scrubTo("poster");
     if (speed !== undefined) this.playback.setSpeed(speed);
     stories += 1;
     this.view = isControl(this.playback) ? (
@@ -69,11 +70,15 @@ export class StoryContent implements EmbedContent {
   }
 
   status(): ContentStatus {
-    const [{ state, story, isWaiting }, lang] = [this.playback, currentLang()];
+    const { state, story } = this.playback;
+    const lang = currentLang();
     const { scenes } = state.chapter;
-    const scene = scenes[state.scene];
+    // The title at either end of a user's story is neither a scene nor the verdict.
+    const scene = scenes.findLast(({ edge }, i) => i <= state.scene && edge === undefined);
     const [title, caption] =
       scene === undefined ? ["", ""] : [localize(scene.title, lang), localize(scene.caption ?? scene.text, lang)];
+    // The way to a stop begins under the previous caption, which a host that has asked for that stop must not hear of.
+    const isLeaving = state.waitsAt !== null && !isWaiting(state) && isTravelling(state);
     const violatedIn = scenes.findLast(({ from }) => from <= (state.replay.broken?.at ?? -1));
     const { name = "", values = [] } = story.script.control ?? {};
     const shown = values[state.chapter.first];
@@ -87,10 +92,8 @@ export class StoryContent implements EmbedContent {
           says: `${title}: ${caption}`,
         },
       }),
-      step: showsCaption(state, this.playback.progress.getState())
-        ? { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption }
-        : null,
-      stopped: whyStopped(state) ?? (isWaiting ? "scene" : null),
+      step: scene && !isLeaving ? { n: sceneIndex(state) + 1, of: story.script.scenes.length, title, caption } : null,
+      stopped: whyStopped(state) ?? (isWaiting(state) ? "scene" : null),
       verdict: isFinished(state) ? `${title} ${caption}` : null,
       violation: violatedIn === undefined ? null : localize(violatedIn.text, lang),
       failed: state.failed ? "engine-failed" : null,
@@ -114,10 +117,10 @@ export class StoryContent implements EmbedContent {
   }
 
   play(): void {
-    const { state, stops, progress, isWaiting } = this.playback;
+    const { state, stops, progress } = this.playback;
     const stop = stops[progress.getState().stop];
-    if (this.#posterTime === state.playbackTime && this.#at !== "verdict" && isWaiting && stop !== undefined)
-      this.playback.scrub(legTo(stop, state).from);
+    if (this.#posterTime === state.playbackTime && this.#at !== "verdict" && isWaiting(state) && stop !== undefined)
+      this.playback.scrub(legTo(stop, state).captioned);
     this.#posterTime = null;
     this.playback.play();
   }

@@ -18,8 +18,8 @@ export const SETBACK_MESSAGES = defineMessages({
     gaveUp: (who: string, cause: string) => `${who} gave up: ${cause}.`,
     lost: (who: string, cause: string) => `${who} let go of the lock: ${cause}.`,
     causes: {
-      late: ["no renewal was answered before its own deadline", "Deadline passed", "Too late"],
-      overdue: ["its own deadline had passed", "Deadline passed", "Too late"],
+      late: ["no renewal was answered before its own deadline", "Deadline passed", "Time up"],
+      overdue: ["its own deadline had passed", "Deadline passed", "Time up"],
       expired: ["its lease had expired", "Lease expired", "Expired"],
       taken: ["its key was no longer its own", "Key is gone", "Gone"],
       refused: ["its fencing token was refused", "Token refused", "Refused"],

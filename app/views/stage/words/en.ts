@@ -108,6 +108,8 @@ export const EN = {
   shownMoment: "Playback position",
   seconds: (amount: string) => `${amount} s`,
   millis: (amount: number) => `${amount} ms`,
+  timeStopped: "stopped",
+  edges: { start: "Start", end: "End" },
   speedChanges: { slow: "slow motion", fast: "fast-forward" },
   setBaseSpeed: "Click to play at constant speed.",
   bendAgain: "Use auto speed",

@@ -129,6 +129,8 @@ export const ZH: typeof EN = {
   shownMoment: "显示的时刻",
   seconds: (amount) => `${amount} 秒`,
   millis: (amount) => `${amount} 毫秒`,
+  timeStopped: "时间静止",
+  edges: { start: "开头", end: "结尾" },
   speedChanges: { slow: "慢放", fast: "快进" },
   setBaseSpeed: "点击后按正常速度播放。",
   bendAgain: "恢复快进与慢放",

@@ -4,11 +4,10 @@ import { type CodePosition, codePositionAt } from "../../../../engine/annotate.t
 import { lineEn, lineZh } from "../../../i18n/lines.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { captionTime } from "../../../playback/replay/state.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import "../../../shared/ui/css.ts";
 import { Code } from "../../code/code-pane.tsx";
-import { highlightAt } from "../stage/highlight.ts";
+import { highlightOf } from "../stage/highlight.ts";
 import { excerptsOf } from "./excerpt.ts";
 import css from "./story-code.module.css";
 
@@ -42,9 +41,8 @@ interface Props {
 }
 
 export function StoryCode(props: Props) {
-  const frame = useReplayFrame();
-  const { replay, at, chapter, scene } = frame;
-  const position = codePositionAt(replay, at, highlightAt(chapter.scenes[scene], captionTime(frame)));
+  const { replay, at, chapter, scene } = useReplayFrame();
+  const position = codePositionAt(replay, at, highlightOf(chapter.scenes[scene]));
   return position && <Listing {...props} {...position} />;
 }
 

@@ -3,11 +3,14 @@ import type { Replay } from "../../../../engine/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { type Band, bandsOf } from "../../stage/timeline/bar-bands.ts";
 import { LANE_MESSAGES } from "../../stage/timeline/messages.ts";
+import { openBandsEnd } from "../timeline/program-lanes.ts";
 
 const FAULTS = ["down", "paused", "isolated", "partitioned"] as const;
 
 /** A story without a lock or a lease would leave the upper band empty, so there it shows the faults. */
-export function storyBands({ account, endsAt }: Replay, lang: Lang): readonly Band[][] {
+export function storyBands(replay: Replay, lang: Lang): readonly Band[][] {
+  const { account } = replay;
+  const endsAt = openBandsEnd(replay);
   const [holders, leaders] = bandsOf(account, endsAt, lang);
   if (holders.length > 0) return [holders, leaders];
   const spans = account.spans.filter(({ kind }) => FAULTS.some((fault) => fault === kind));

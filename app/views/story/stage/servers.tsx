@@ -51,7 +51,7 @@ export function Servers({ open }: { readonly open: boolean }) {
 
 function Links({ ring, servers }: { readonly ring: Ring; readonly servers: readonly ServerSnapshot[] }) {
   const moment = useReplayFrame();
-  const { replay, at, playbackTime, posterAge } = moment;
+  const { replay, at, playbackTime } = moment;
   const line = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [ring.between(from, to, 0), ring.between(from, to, 1)];
     return { x1: a?.x, y1: a?.y, x2: b?.x, y2: b?.y };
@@ -82,7 +82,7 @@ function Links({ ring, servers }: { readonly ring: Ring; readonly servers: reado
               key={leader.id + id}
               className={css["grain"]}
               {...line(leader.id, id)}
-              strokeDashoffset={-(posterAge ?? playbackTime) * 36}
+              strokeDashoffset={-playbackTime * 36}
             />
           )),
       )}

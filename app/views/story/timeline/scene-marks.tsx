@@ -18,7 +18,7 @@ export function SceneMarks({ scale, times }: Props) {
   const now = useReplayState(({ scene }) => scene);
   return (
     <div className={css["marks"]}>
-      {scenes.map(({ index, title }, i) => (
+      {scenes.map(({ index, edge, title }, i) => (
         <div
           key={i}
           style={{ width: `${(100 * lengthOf(scale.filter(({ scene }) => scene === i))) / lengthOf(scale)}%` }}
@@ -30,7 +30,7 @@ export function SceneMarks({ scale, times }: Props) {
             aria-label={index === null ? strings.of(title) : strings.scene(index + 1, strings.of(title))}
             onClick={() => void player.show(i)}
           >
-            <SceneNumber n={index === null ? null : index + 1} present={i === now} />
+            <SceneNumber n={index === null ? null : index + 1} edge={edge} present={i === now} />
           </button>
           <small>{times?.[i]}</small>
         </div>

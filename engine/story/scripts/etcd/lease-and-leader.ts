@@ -115,6 +115,7 @@ export const LEASE_AND_LEADER: ScriptedStory = {
         claims: [always(HAS_LEADER), always(KEY_EXISTS)],
         show: "stack",
         still: HAS_LEADER,
+        hurriesOn: true,
       },
       {
         when: { is: "key", key: "worker", value: null },
@@ -143,7 +144,6 @@ export const LEASE_AND_LEADER: ScriptedStory = {
         claims: PUT_DOES_NOT_RENEW,
         show: "stack",
         dimsRaft: true,
-        still: 7.5,
         until: 11.5,
       },
       {

@@ -97,11 +97,10 @@ export const SAME_FAULT: ScriptedStory = {
         when: down(N1),
         title: ["n1 crashes. Again there is one holder.", "n1 宕机，持有者仍然只有一个。"],
         text: [
-          "The others elect a leader. This program tries again: A finds no znode of its own, and creates one. Only now does it get the lock.",
-          "其余的服务器选出新领导者。这个程序会重试：A 没找到自己的 znode，于是再创建一个。这时它才拿到锁。",
+          "The others elect a leader. This program tries again: A finds no znode of its own, and creates one. Only now does it get the lock, and B queues.",
+          "其余的服务器选出新领导者。这个程序会重试：A 没找到自己的 znode，于是再创建一个。这时它才拿到锁，B 在后面排队。",
         ],
         claims: [all(HAS_LEADER, called(A, "create", 3), believes(A), holds(A), waits(B)), NEVER_TWO],
-        still: believes(A),
         show: "stack",
         until: 4,
       },
@@ -122,6 +121,7 @@ export const SAME_FAULT: ScriptedStory = {
         claims: [all(IS_CUT, believes(A), { is: "kept", who: A, on: [N1] })],
         show: "stack",
         still: believes(A),
+        hurriesOn: true,
       },
       {
         when: down(N1),

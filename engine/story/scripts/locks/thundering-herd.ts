@@ -28,6 +28,7 @@ export function herdOf(
 }
 
 const woken = (count: number): Fact => ({ is: "woken", count });
+const THREE_MORE_HANDOVERS = woken(49 + 48 + 47 + 46);
 const B_LEAVES: Fact = { is: "state", who: B, state: "releasing" };
 const ALL_SERVED: Fact = { is: "served", order: FIFTY };
 
@@ -88,9 +89,12 @@ export const THUNDERING_HERD: ScriptedStory = {
           "48 wake up, then 47, then 46. The servers answer them all, and each time only one answer matters.",
           "先是 48 个，然后 47 个、46 个。服务器要一一答复，可每次只有一个答复有用。",
         ],
-        claims: [woken(49 + 48), woken(49 + 48 + 47), woken(49 + 48 + 47 + 46)],
+        claims: [woken(49 + 48), woken(49 + 48 + 47), THREE_MORE_HANDOVERS],
         show: "lock",
-        pace: [{ to: ALL_SERVED, seconds: 9.5 }],
+        pace: [
+          { to: THREE_MORE_HANDOVERS, seconds: 5 },
+          { from: THREE_MORE_HANDOVERS, to: ALL_SERVED, seconds: 5.5 },
+        ],
       },
       {
         when: ALL_SERVED,

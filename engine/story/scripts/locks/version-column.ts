@@ -72,7 +72,8 @@ export const VERSION_COLUMN: ScriptedStory = {
         ],
         claims: [all(wronglyBelieves(A), knows(A, "version", "0"), called(A, "txn"))],
         show: "lock",
-        pace: [{ to: atStep(A, "read"), seconds: 9 }],
+        still: 4.005, // the transaction is on its way
+        pace: [{ to: atStep(A, "read"), seconds: 7 }],
       },
       {
         when: atStep(A, "read"),

@@ -56,6 +56,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         ],
         claims: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
         show: "servers",
+        still: { is: "roles", role: "follower", count: 3, term: 2 },
         pace: [{ to: HAS_LEADER, seconds: 10 }],
       },
       {

@@ -13,7 +13,7 @@ export const FIGURE_8: ScriptedStory = {
     title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
     titleClaims: [all({ is: "applied", who: N3, entry: "x" }, { is: "applied", who: N2, entry: "y" })],
     topic: ["Commit rule (Figure 8 of the Raft paper)", "提交规则（Raft 论文图 8）"],
-    poster: 1.28,
+    poster: 1.218342,
     speed: 0.05,
     scenes: [
       {

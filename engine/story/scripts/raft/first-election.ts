@@ -52,6 +52,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           { is: "sent", kind: "vote-request", from: N5 },
         ],
         show: "servers",
+        still: 0.1385, // the requests are on their way
         pace: [{ to: { is: "sent", kind: "vote-granted" }, seconds: 9 }],
       },
       {

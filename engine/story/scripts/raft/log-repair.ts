@@ -105,12 +105,9 @@ export const LOG_REPAIR: ScriptedStory = {
           "n1 refuses, and says where its log ends. The leader goes back to the last entry that both share, “a”, and sends all that follows.",
           "n1 拒绝了，并告知自己的日志止于何处。领导者退回到双方最后一个相同的条目“a”，把之后的全部发来。",
         ],
-        claims: [
-          { is: "copies", entry: "a", count: 3, index: 2 },
-          { is: "copies", entry: "c", count: 3 },
-          always(leads(N3)),
-        ],
+        claims: [{ is: "copies", entry: "a", count: 3, index: 2 }, never({ is: "same-logs" }), always(leads(N3))],
         show: "servers",
+        still: 1.082, // the entries are on their way
         pace: [{ to: { is: "copies", entry: "b", count: 0 }, seconds: 11 }],
       },
       {
@@ -120,7 +117,7 @@ export const LOG_REPAIR: ScriptedStory = {
           "All three logs match again. Only an uncommitted entry can be removed this way.",
           "三份日志又一致了。只有从未提交的条目才会这样被丢掉。",
         ],
-        claims: [always({ is: "same-logs" }), never(confirmed("b"))],
+        claims: [always({ is: "same-logs" }), always(copies("c", 3)), never(confirmed("b"))],
         show: "servers",
       },
       {

@@ -43,8 +43,8 @@ export const LOG_REPLICATION: ScriptedStory = {
           "The entry gets index 2 and the current term, and this message copies it. One copy could be lost, so the client must wait.",
           "这个条目的索引是 2，任期是当前任期，这条消息负责复制它。只有一份副本还可能丢失，所以客户端必须等待。",
         ],
-        claims: [{ is: "copies", entry: "x", index: 2, term: 1, count: 2 }, never(confirmed("x"))],
-        still: copies("x", 1),
+        claims: [{ is: "copies", entry: "x", index: 2, term: 1, count: 1 }, never(confirmed("x"))],
+        still: 0.305, // the copies are on their way
         show: "stack",
       },
       {
@@ -54,7 +54,11 @@ export const LOG_REPLICATION: ScriptedStory = {
           "Each checks that its previous entry matches the leader’s, and writes the new one to disk first.",
           "每台先检查自己的前一个条目与领导者的一致，再把新条目写入磁盘。",
         ],
-        claims: [all(copies("x", 3), commitIndex(N1, 1)), never(confirmed("x"))],
+        claims: [
+          { is: "copies", entry: "x", index: 2, term: 1, count: 2 },
+          all(copies("x", 3), commitIndex(N1, 1)),
+          never(confirmed("x")),
+        ],
         show: "stack",
       },
       {

@@ -50,11 +50,11 @@ export const MINORITY: ScriptedStory = {
         ],
         claims: [
           all({ is: "committed", who: N5, entry: "a" }, { is: "acknowledged", who: N5, entry: "a", count: 3 }),
-          confirmed("a"),
+          { is: "sent", kind: "response", from: N5 },
         ],
         show: "servers",
         still: { is: "acknowledged", who: N5, entry: "a", count: 3 },
-        pace: [{ to: 0.48, seconds: 5 }],
+        pace: [{ to: 0.48, seconds: 3 }],
       },
       {
         when: { is: "reaches", who: N5, count: 2 },
@@ -70,6 +70,7 @@ export const MINORITY: ScriptedStory = {
             { is: "copies", entry: "b", count: 2 },
             { is: "call", does: "write", value: "b", outcome: "pending" },
           ),
+          always(confirmed("a")),
           always(leads(N5)),
           never(confirmed("b")),
         ],
@@ -88,7 +89,7 @@ export const MINORITY: ScriptedStory = {
           never({ is: "committed", who: N5, entry: "b" }),
         ],
         show: "servers",
-        pace: [{ to: 0.8, seconds: 9 }],
+        pace: [{ to: leads(N2), seconds: 6 }],
       },
       {
         when: 0.92,

@@ -16,7 +16,7 @@ export const NO_OP: ScriptedStory = {
     title: ["Why a new leader\nwrites a no-op", "新领导者为什么\n要写空条目"],
     titleClaims: [],
     topic: ["The no-op entry (§8 of the Raft paper)", "空条目（Raft 论文 §8）"],
-    poster: 0.8,
+    poster: 0.65,
     speed: 0.03,
     scenes: [
       {

@@ -93,7 +93,7 @@ export const PRE_VOTE: ScriptedStory = {
           always(any({ is: "asks", who: N3, term: 1 }, { is: "follows", who: N3, term: 1 })),
         ],
         show: "servers",
-        pace: [{ from: { is: "asks", who: N3 }, to: 0.552, seconds: 4 }],
+        pace: [{ from: { is: "asks", who: N3 }, to: 0.552, seconds: 2.5 }],
       },
       {
         when: { is: "connected" },

@@ -15,7 +15,11 @@ export const SPLIT_VOTE: ScriptedStory = {
   script: {
     category: "raft",
     title: ["All ask for votes.\nNobody wins.", "都在拉票，\n谁也赢不了。"],
-    titleClaims: [{ is: "roles", role: "candidate", count: 5 }, always(LEADERLESS)],
+    titleClaims: [
+      { is: "roles", role: "candidate", count: 5 },
+      { is: "roles", role: "follower", count: 5, term: 1 },
+      always(LEADERLESS),
+    ],
     topic: ["Split votes", "选票瓜分（split vote）"],
     poster: 0.154,
     speed: 0.03,
@@ -42,6 +46,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           { is: "votes", who: N3, count: 1 },
         ],
         show: "servers",
+        still: 0.155, // the requests are on their way
         pace: [{ to: { is: "sent", kind: "vote-refused" }, seconds: 8 }],
       },
       {
@@ -53,13 +58,12 @@ export const SPLIT_VOTE: ScriptedStory = {
         ],
         claims: [
           { is: "refuses-vote", who: N1, rule: "one-vote-a-term" },
-          { is: "roles", role: "follower", count: 5, term: 1 },
           never({ is: "sent", kind: "vote-granted" }),
           always(LEADERLESS),
         ],
         show: "servers",
         still: 0.1635, // the vote rejections have just been sent
-        pace: [{ to: { is: "roles", role: "follower", count: 5 }, seconds: 10 }],
+        pace: [{ to: { is: "roles", role: "follower", count: 5 }, seconds: 3.5 }],
       },
       {
         when: { is: "asks", term: 2 },

@@ -20,7 +20,7 @@ export const STALE_READ: ScriptedStory = {
     title: ["An old leader,\nan old value.", "旧的领导者，\n旧的值。"],
     titleClaims: [all({ is: "call", does: "read", value: "old", outcome: "done" }, confirmed("new"))],
     topic: ["Stale reads and ReadIndex", "过期读与 ReadIndex"],
-    poster: 0.97,
+    poster: 0.950486,
     speed: 0.03,
     scenes: [
       {

@@ -63,6 +63,7 @@ export const VOTE_REFUSED: ScriptedStory = {
         ],
         claims: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }, always(LEADERLESS), always(copies("x", 2))],
         show: "servers",
+        still: 0.579, // the request is on its way
         pace: [{ to: { is: "refuses-vote", who: N2, rule: "log-up-to-date" }, seconds: 9 }],
       },
       {
@@ -78,7 +79,8 @@ export const VOTE_REFUSED: ScriptedStory = {
           never(leads(N3)),
         ],
         show: "servers",
-        pace: [{ to: 0.605, seconds: 7 }],
+        still: 0.595, // the refusal is on its way
+        pace: [{ to: 0.605, seconds: 5 }],
       },
       {
         when: { is: "asks", who: N2 },

@@ -23,7 +23,7 @@ export const POSTGRES_POOL: ScriptedStory = {
     title: ["The pool lends out\nyour lock.", "连接池\n把锁借了出去"],
     titleClaims: [{ is: "session", client: null, takenBy: [A, B] }],
     topic: ["Advisory locks and PgBouncer (pg_advisory_lock)", "咨询锁与 PgBouncer（pg_advisory_lock）"],
-    poster: 6,
+    poster: 5.5453,
     speed: 1,
     staging: { victim: A },
     scenes: [

@@ -37,7 +37,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
     title: ["The watchdog\nthat slept", "睡着的看门狗"],
     titleClaims: [all(expired(A), believes(A))],
     topic: ["Redisson watchdog and leaseTime", "Redisson、看门狗、leaseTime"],
-    poster: 11,
+    poster: 10.0153,
     speed: 1,
     staging: { victim: A },
     scenes: [
@@ -62,6 +62,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
         ],
         claims: [all(waits(B), called(B, "SUBSCRIBE")), never(called(B, "EVAL", 3))],
         show: "lock",
+        still: 2.04,
         pace: [{ to: 2.04, seconds: 5 }],
       },
       {

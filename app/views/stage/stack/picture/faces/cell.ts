@@ -81,7 +81,9 @@ function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, h
   // The outcome stands inside the cell, where it cannot be taken for a neighbour's. It ends the shorter line.
   const outcome = outcomeOf(cell);
   const taken = outcome ? OUTCOME.diameter + OUTCOME.gap : 0;
-  const endsVerb = hasTwoLines && ruler.roomFor(cell.verb.at(-1) ?? "", SMALL) < nameWidth;
+  const shortestVerb = cell.verb.at(-1) ?? "";
+  const fitsAfterVerb = ruler.widthOf(shortestVerb, { ...SMALL, size: SIZE_MIN }) + taken + MARGINS.verb <= box.width;
+  const endsVerb = hasTwoLines && fitsAfterVerb && ruler.roomFor(shortestVerb, SMALL) < nameWidth;
   const width = box.width - (endsVerb ? 0 : taken);
 
   const tabWordings = [PICTURE_MESSAGES[language.lang].term(term), String(term)];
