@@ -144,9 +144,11 @@ function addFragments(deck: Deck, slide: HTMLElement, count: number): void {
 function show(deck: Deck, slide: HTMLElement, embed: Embed): void {
   const { stage, shown: before } = embed;
   if (stage === undefined || !deck.isReady()) return;
-  const shown = deck.getCurrentSlide() === slide ? slide.querySelectorAll(`.${SCENE}.visible`).length : -1;
-  embed.shown = shown;
   const page = scrollPageOf(slide);
+  // On entering its scroll view, the deck may go on naming a slide that it has already left.
+  const isCurrent = page ? slide.classList.contains("present") : deck.getCurrentSlide() === slide;
+  const shown = isCurrent ? slide.querySelectorAll(`.${SCENE}.visible`).length : -1;
+  embed.shown = shown;
   if (page) fitPage(deck, slide, stage.frame, page);
   else if (shown >= 0) fitSlide(deck, stage.frame);
   if (shown === before) return;

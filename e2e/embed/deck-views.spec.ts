@@ -48,6 +48,9 @@ function deckOf(hosts: Hosts, { named }: Story, isPlugin = false, settings = "")
 
 const mainOf = (slide: Locator): Locator => slide.frameLocator("iframe").locator("main");
 
+const hasSavedPosition = (): boolean =>
+  sessionStorage.getItem("reveal-scroll-top") === String(document.querySelector(".reveal-viewport")?.scrollTop);
+
 async function stepTo(page: Page, stop: number | string): Promise<void> {
   await page.keyboard.press("PageDown");
   await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", String(stop));
@@ -92,6 +95,8 @@ test("a story goes on playing after the phone is turned", async ({ page, hosts }
     await expect(main).toHaveAttribute("data-stands");
     await stepTo(page, Number(await main.getAttribute("data-stands")) + 1);
     await expect(page.locator("iframe")).toBeInViewport({ ratio: 0.99 });
+    // The deck saves its scroll position a little later, and loses its place if the phone is turned before that.
+    if (viewport === PORTRAIT) await page.waitForFunction(hasSavedPosition);
   }
 });
 

@@ -89,7 +89,7 @@ test("a story file plays offline with inert captions, and a clicker drives its t
 test("a story link exports in Chinese, and the SDK connects to it in a frame", async ({ page, installed }) => {
   exported(installed, storyLink(OUTAGE), "--lang", "zh-CN");
   await connectTo(page, installed);
-  expect(await page.evaluate(() => mounted.ready)).toMatchObject({ title: OUTAGE.title, steps: { length: 3 } });
+  expect(await page.evaluate(() => mounted.ready)).toMatchObject({ title: OUTAGE.title, steps: { length: 5 } });
   await page.evaluate(() => mounted.seek("step:3"));
   const frame = page.frameLocator("iframe");
   await expect(frame.locator("html")).toHaveAttribute("lang", "zh-CN");
