@@ -67,6 +67,14 @@ test.describe("on the test's own clock", () => {
     expect(await page.locator("main").innerHTML()).toBe(before);
   });
 
+  test("Back returns to the still that a paused run has just left", async ({ page }) => {
+    await playButton(page).click();
+    await expect(caption(page)).toHaveAttribute("data-passed");
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    await page.getByRole("button", { name: "Back", exact: true }).click();
+    await waitsAt(page, 4);
+  });
+
   test("with Play, the stage stands still while a line fills, and the story then goes on", async ({ page }) => {
     await playButton(page).click();
     await page.clock.runFor(4_000);

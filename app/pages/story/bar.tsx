@@ -1,6 +1,7 @@
 /** The bar under a story's stage, and the drawer that it opens. */
 import { lazy, type ComponentType, type MouseEvent, Suspense, useRef, useState } from "react";
 import { backMove, nextMove } from "../../playback/replay/moves.ts";
+import { isTravelling } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
@@ -58,7 +59,7 @@ function useSteps(place: number): Steps {
   const player = useReplayPlayback();
   // The playhead moves on every frame, but the moves change only with these.
   useReplayState(({ timeScale }) => timeScale);
-  useReplayState(({ scene }) => `${scene} ${nextMove(player)?.kind}`);
+  useReplayState((state) => `${state.scene} ${isTravelling(state)} ${nextMove(player)?.kind}`);
   const isBusy = useReplayState(({ pending }) => pending !== null);
   const messages = LESSON_MESSAGES[lang];
   const { back: backLabel, next: lead } = COURSE_MESSAGES[lang];

@@ -129,6 +129,20 @@ it("a crash during a rest shows its election without a click, also if a scene of
   expect(isOnStill(storyPlayer)).toBe(true);
 });
 
+it("Next waits at the end of an aside, and a second click skips the way to it", async () => {
+  const storyPlayer = player();
+  storyPlayer.showStill(0);
+  await storyPlayer.dispatch(crash("n1"));
+  const { scenes } = storyPlayer.state.chapter;
+  const aside = scenes.findIndex(({ title }) => title[0] === "n3 asks for pre-votes.");
+  storyPlayer.showStill(aside - 1);
+  await nextMove(storyPlayer)?.run();
+  expect(isTravelling(storyPlayer.state)).toBe(true);
+  await nextMove(storyPlayer)?.run();
+  expect(watch(storyPlayer)).toEqual([scenes[aside]?.title[0]]);
+  expect(storyPlayer.state.playing).toBe(false);
+});
+
 describe("a user action", () => {
   it("holds time until the engine answers; a second one meanwhile is not lost", async () => {
     const storyPlayer = player();

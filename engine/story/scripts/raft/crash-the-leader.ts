@@ -46,6 +46,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
         ],
         claims: [always(LEADERLESS), always(QUORUM)],
         show: "servers",
+        still: 0.62,
       },
       {
         when: { is: "asks" },
