@@ -18,6 +18,8 @@ test("the stage shows a key's three numbers, a comparison's actual value and the
   await page.goto("/story/transaction-lock/?scene=7");
   await expect(store).toContainText(/Then.*ran for B.*Else/);
 
+  await page.goto("/story/fair-lock/?scene=1");
+  await expect(page.locator("[data-card]")).toContainText(Array(3).fill(/lock\/\w{8}/));
   await page.goto("/story/fair-lock/?scene=4");
-  await expect(store.locator("[data-key]")).toContainText(Array(3).fill(/lock\/\w{8}/));
+  await expect(store.locator("[data-key]")).toContainText([/revision 2/, /revision 3/, /revision 4/]);
 });

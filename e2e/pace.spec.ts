@@ -24,10 +24,10 @@ const DECISIVE: [id: string, scene: number, says: string, ...shows: (string | Re
   ["lease", 4, "only wait", "2.0 s"],
   ["lease", 7, "both think they have it", /I have the lock.*I have the lock/],
   ["watch", 2, "n3 misses two changes", "night", "deleted"],
-  ["fair-lock", 3, "take a number", "revision 2", "revision 3", "revision 4"],
+  ["fair-lock", 3, "take a number", /revision\s*2.*revision\s*3.*revision\s*4/],
   ["transaction-lock", 7, "fifth try", "5 tries"],
-  ["zookeeper-lock", 3, "number", /lock_[…0]+001/, /lock_[…0]+002/],
-  ["setnx-lock", 5, "GETSET", "5.0 s", "10.4 s"],
+  ["zookeeper-lock", 3, "number", /lock_…00\s*1/, /lock_…00\s*2/],
+  ["setnx-lock", 5, "GETSET", "expected 5.0, got 5.0", "expected 5.0, got 10.4"],
   ["same-fault", 6, "B gets the lock too", /I have the lock.*I have the lock/],
   ["pause-open-write", 3, "The lease expires", /I have the lock.*I have the lock/],
 ];

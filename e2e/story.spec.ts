@@ -12,7 +12,7 @@ const FIRST_STORY = "/?story=pause-open-write";
 test.use({ frameClock: REAL_TIME });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
-const file = (page: Page) => page.getByRole("group", { name: "the file" });
+const clients = (page: Page) => page.getByRole("region", { name: "Clients" });
 const toTheEnd = (page: Page) => page.getByRole("slider").press("End");
 
 async function openStill(page: Page, address = FIRST_STORY): Promise<void> {
@@ -36,28 +36,30 @@ test("a story plays before the engine has loaded, and a click on the leader wait
   await page.route(/worker-program/, (route) => late.then(() => route.continue()));
   await page.goto(FIRST_STORY, { waitUntil: "commit" });
   await expect(page.locator("[aria-live]")).toContainText("Scene 1: A gets the lock.");
+  await expect(page.locator("[data-folded]")).toHaveCount(1);
   expect(page.workers()).toEqual([]);
+  const forPicture = imported.filter((url) => !url.includes("worker-program"));
   await leader(page).click();
   await expect(page.getByRole("status")).toContainText("Simulating what happens next");
   arrive();
   await expect(scene(page)).toContainText("You crashed n1.");
-  await expect(page.getByText("Replicated log")).toBeVisible();
+  await expect(page.locator("[data-folded]")).toHaveCount(0);
   // On a slow network the engine must not queue behind other files that are loaded on demand.
-  expect(imported[0]).toMatch(/worker-program/);
+  expect(imported.find((url) => !forPicture.includes(url))).toMatch(/worker-program/);
 });
 
 test("two clients claim the lock, an update is lost, fencing prevents that, and the lock survives the leader", {
   tag: "@quick",
 }, async ({ page }) => {
   await openStill(page, `${FIRST_STORY}&scene=3`);
-  await expect(page.getByText("“I have the lock.”")).toHaveCount(2);
+  await expect(page.getByText("I have the lock.")).toHaveCount(2);
   await expect(button(page, "Play")).toBeVisible();
   await toTheEnd(page);
-  await expect(file(page)).toContainText("B’s update lost");
+  await expect(clients(page)).toContainText("B’s update is lost");
   await button(page, "Make the file refuse A").click();
   await expect(scene(page)).toContainText("Again, with a fencing token.");
   await toTheEnd(page);
-  await expect(file(page)).toContainText(/B’s update\s*accepts tokens ≥ 3/);
+  await expect(clients(page)).toContainText(/B’s update.*A is refused: 2 < 3/);
   await button(page, "Who decided that B was next?").click();
   await toTheEnd(page);
   await button(page, "Show me").click();
@@ -76,7 +78,7 @@ test("a story reports when the user leaves the script, and offers a way back", a
   await page.keyboard.press("PageDown");
   await expect(scene(page)).toContainText("A resumes");
   // Standing still, the stage shows what the words say.
-  await expect(file(page)).toContainText("B’s update lost");
+  await expect(clients(page)).toContainText("B’s update is lost");
 });
 
 test("a click on a slowed or fast-forwarded segment sets it to normal speed", async ({ page }) => {
@@ -103,7 +105,7 @@ test("an unavailable language is reported, and a chosen one carries over to the 
   await openStill(page, "/?scene=3&lang=fr");
   await expect(page.getByRole("status")).toContainText("“fr”");
   await button(page, "中文").click();
-  await expect(page.getByText("“锁在我手里。”")).toHaveCount(2);
+  await expect(page.getByText("锁在我手里。")).toHaveCount(2);
   await page.getByRole("link", { name: "etcd" }).click();
   await expect(button(page, "+ 终端")).toBeVisible();
 });
@@ -124,7 +126,7 @@ for (const [width, height, query] of [
     await openStill(page, `/?scene=&${query}`);
     await judge();
     await member(page, "n1").click();
-    await expect(page.getByRole("table")).toBeVisible();
+    await expect(page.locator("[data-folded]")).toHaveCount(0);
     await judge();
     await openStill(page, `/?story=figure-8&${query}`);
     await judge();

@@ -1,5 +1,5 @@
 /** Makes a playable story from a link, a run file or a playback. Loaded on demand. */
-import { highlightsOf, isPictured, needsStack, ownStory, recordedPlot, withTimes } from "../../engine/annotate.ts";
+import { highlightsOf, ownStory, pictureViews, recordedPlot, withTimes } from "../../engine/annotate.ts";
 import { FILE_LIMITS, type Micros, type RunRecording } from "../../engine/index.ts";
 import { plotOf } from "../../engine/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
@@ -29,14 +29,14 @@ export async function bundleOfRun(
 ): Promise<LinkResult<StoryBundle>> {
   const story = withTimes(given);
   if (story.end <= story.start) return refuse({ why: "not-valid", path: "at", expected: "> 0" });
-  if (needsStack(story) && !isPictured(given.spec)) {
-    const caption = story.captions?.findIndex(({ show }) => show === "stack") ?? -1;
+  const views = ["lock", "servers", ...pictureViews(given.spec)];
+  const caption = story.captions?.findIndex(({ show = "lock" }) => !views.includes(show)) ?? -1;
+  if (caption >= 0 || !views.includes(story.show ?? "lock"))
     return refuse({
       why: "not-valid",
       path: caption < 0 ? "story.show" : `story.captions.${caption}.show`,
-      expected: "lock | servers",
+      expected: views.join(" | "),
     });
-  }
   try {
     const isApproximate = "version" in given && (await needsApproximateReplay(given, compute));
     const run = isApproximate ? await rerun(given, compute) : given;

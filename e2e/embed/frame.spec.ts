@@ -32,7 +32,7 @@ test("a poster has two Tab stops, does not capture scrolling, and plays with one
     ),
   );
   const frame = page.frameLocator("iframe");
-  await expect(frame.getByText("“I have the lock.”")).toHaveCount(2);
+  await expect(frame.getByText("I have the lock.")).toHaveCount(2);
   await page.getByText("before").focus();
   for (const stop of [frame.getByRole("button", POSTER), frame.getByRole("link"), page.getByText("after")]) {
     await page.keyboard.press("Tab");

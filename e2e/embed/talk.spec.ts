@@ -9,7 +9,7 @@ import { clickInScaledFrame } from "./scaled-frame.ts";
 async function standing(slide: Locator, stop: number): Promise<string | null> {
   await expect(slide).toHaveAttribute("data-stands", String(stop));
   // A stage that has just come into view is drawn again for its size.
-  if (stop === 1) await expect(slide.getByRole("button", { name: /^n1/ })).toBeInViewport();
+  await expect(slide.getByRole("button", { name: /^n1/ }).first()).toBeInViewport();
   return await slide.textContent();
 }
 

@@ -192,6 +192,8 @@ export interface LockParams {
   readonly rounds: number;
   /** While it holds the lock, the client acquires it again through a second mutex of the same name. */
   readonly twice?: boolean;
+  /** For ZooKeeper: the client takes the lock's parent znode for granted, and creates it only if it is missing. */
+  readonly knowsRoot?: boolean;
   /** When the program has ended, the client runs it again, so the run has no end. */
   readonly again?: boolean;
   /** For a user's program whose driver uses `trial`: what that driver does besides one plain call. */

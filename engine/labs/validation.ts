@@ -31,7 +31,7 @@ const SETUP_FIELDS = Object.keys({
   sequenceFrom: true,
 } satisfies Record<keyof LabSetup, true>);
 const CLIENT_FIELDS: readonly (keyof LabClientSpec)[] = ["startAt", "params", "variant", "program", "server"];
-const OPTIONAL_PARAMS: readonly (keyof LockParams)[] = ["twice", "again", "trial", "options", "orders"];
+const OPTIONAL_PARAMS: readonly (keyof LockParams)[] = ["twice", "again", "knowsRoot", "trial", "options", "orders"];
 
 const RANGES = {
   beatFirst: [0, HOUR],

@@ -92,7 +92,7 @@ describe("a planted mistake is found", () => {
   it("a still before the text is true", () => expect(untimelyScenes(withScene(2, { still: 0 }))).toEqual([3]));
   it("a still after the scene", () => expect(untimelyScenes(withScene(0, { still: 19 }))).toEqual([1]));
   it("slow motion after the still", () =>
-    expect(slowTravels(withScene(1, { pace: [{ from: 10, to: 11, seconds: 9 }] }))).toEqual([2]));
+    expect(slowTravels(withScene(1, { pace: [{ from: 15.5, to: 16, seconds: 9 }] }))).toEqual([2]));
 });
 
 describe("a time scale", () => {

@@ -133,7 +133,7 @@ describe("the first story", () => {
   });
 
   it("fast-forwards the wait and slows the expiry, and plays a reset segment at the base speed", () => {
-    const changed = timeScale.filter(({ speedChange }) => speedChange !== null);
+    const changed = timeScale.filter(({ scene, speedChange }) => scene > 0 && speedChange !== null);
     expect(changed.slice(0, 2).map(({ speedChange }) => speedChange)).toEqual(["fast", "slow"]);
     const { from = 0, to = 0 } = changed[0] ?? {};
     const reset = timeScaleOf(chapter, 1, [from]).find((segment) => segment.from === from);

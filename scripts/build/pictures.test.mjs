@@ -76,7 +76,7 @@ describe("the build", () => {
 
   it("shows the best moment on a poster, and the verdict on a preview", () => {
     expect(files.get("/story/pause-open-write/poster.en.dark.narrow.svg")?.match(/I have the lock/g)).toHaveLength(2);
-    expect(files.get("/story/pause-open-write/preview.en.png")).toContain("B’s update lost");
+    expect(files.get("/story/pause-open-write/preview.en.png")).toContain("B’s update is lost");
     expect([...files.values()].join()).not.toMatch(/NaN|undefined|Infinity/);
   });
 

@@ -21,7 +21,7 @@ const replayOf = (name: keyof typeof SPECS) =>
 it.each([
   ["raft", ["servers", "stack"]],
   ["etcd", ["servers", "stack"]],
-  ["fair", ["lock", "servers", "stack"]],
+  ["fair", ["lock", "servers", "stack", "clients"]],
   ["redlock", ["lock"]],
 ] as const)("the %s run offers the views %j", (name, views) => {
   expect(viewsOf(replayOf(name), SPECS[name])).toEqual(views);
@@ -41,6 +41,8 @@ it.each([
   ["lock", "stack", "lock"],
   ["file", "stack", undefined],
   ["keys", "lock", undefined],
+  ["keys", "clients", "keys"],
+  ["logs", "clients", undefined],
   [undefined, "servers", undefined],
 ] as const)("the highlight %s, after a change to %s, is %s", (highlight, show, kept) => {
   expect(changeOfView(replayOf("fair"), { ...CAPTION, highlight }, show)).toStrictEqual({ show, highlight: kept });

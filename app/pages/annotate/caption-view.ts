@@ -1,16 +1,24 @@
 /** Decides which views a caption can show, and what becomes of its highlight when its view changes. */
-import { type Annotation, type Caption, highlightsOf, isPictured } from "../../../engine/annotate.ts";
+import {
+  type Annotation,
+  type Caption,
+  type CaptionView,
+  highlightsOf,
+  pictureViews,
+} from "../../../engine/annotate.ts";
 import type { RunSpec } from "../../../engine/index.ts";
 import { hostsAt, type Replay } from "../../../engine/replay.ts";
-
-export type CaptionView = NonNullable<Caption["show"]>;
+import { canFold } from "../../views/stage/stack/folded/limits.ts";
 
 /** The run's default view comes first. */
 export function viewsOf(replay: Replay, spec: RunSpec): CaptionView[] {
   return [
     ...(replay.programs.length > 0 ? (["lock"] as const) : []),
     ...(hostsAt(replay, 0).length === 0 ? (["servers"] as const) : []),
-    ...(isPictured(spec) ? (["stack"] as const) : []),
+    // The picture of a larger run stays unfolded, so that view would change nothing.
+    ...pictureViews(spec).filter(
+      (view) => view !== "clients" || canFold({ clients: replay.programs.length, members: replay.servers.length }),
+    ),
   ];
 }
 

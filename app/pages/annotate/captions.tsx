@@ -1,12 +1,12 @@
 /** The list of captions, with the fields of the selected one, and the suggestions. */
 import { useEffect, useRef } from "react";
-import { ANNOTATION_LIMITS, highlightsOf, type TimedAnnotation } from "../../../engine/annotate.ts";
+import { ANNOTATION_LIMITS, type CaptionView, highlightsOf, type TimedAnnotation } from "../../../engine/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
-import { type CaptionView, changeOfView, shownView, viewsOf } from "./caption-view.ts";
+import { changeOfView, shownView, viewsOf } from "./caption-view.ts";
 import css from "./captions.module.css";
 import { captionAt, type DraftCaption, withoutCaption } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";

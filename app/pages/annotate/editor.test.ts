@@ -167,7 +167,8 @@ describe("the editor's replay", () => {
     expect([pending.length, replayOf(editor).hasStack]).toEqual([1, undefined]);
     pending[0]?.();
     await until(() => replayOf(editor).hasStack);
-    expect(editor.state.playback.state.chapter.scenes.map(({ show }) => show)).toEqual(["stack", "stack"]);
+    const captions = editor.state.playback.state.chapter.scenes.filter(({ edge }) => edge === undefined);
+    expect(captions.map(({ show }) => show)).toEqual(["stack", "stack"]);
   });
 
   it("ignores an outdated recording, and is reused for later captions", async () => {

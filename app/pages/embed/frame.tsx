@@ -59,10 +59,14 @@ interface CardProps {
   readonly isSelfHosted?: boolean;
   /** The content shows the title itself. */
   readonly hasOwnTitle?: boolean;
+  readonly isLow?: boolean;
+  /** The title has given way, but its byline stays. */
+  readonly isTitleHidden?: boolean;
   readonly children: ReactNode;
 }
 
-export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, hasOwnTitle, children }: CardProps) {
+export function Card(props: CardProps) {
+  const { isStory, isControl, isAuthored, hasCode, isSelfHosted, hasOwnTitle, isLow, isTitleHidden, children } = props;
   const [{ authorsTitle }, { authorsCode }] = [useEmbedStrings(), useStoryStrings()];
   const { credit } = useTalkStrings();
   const byline = isSelfHosted ? credit : isAuthored && authorsTitle;
@@ -72,9 +76,10 @@ export function Card({ isStory, isControl, isAuthored, hasCode, isSelfHosted, ha
     <main
       className={classes(isStory ? page["page"] : undefined, css["card"])}
       data-act={isControl ? "slide" : started ? act : "poster"}
+      data-low={isLow ? "" : undefined}
     >
       <hgroup className={useShows("title") && !hasOwnTitle ? css["title"] : "sr-only"}>
-        <h1>{useTitle()}</h1>
+        <h1 className={isTitleHidden ? "sr-only" : undefined}>{useTitle()}</h1>
         {byline ? <p className={css["author"]}>{byline}</p> : null}
       </hgroup>
       {hasCode && !isSelfHosted ? <p className={css["author"]}>{authorsCode}</p> : null}

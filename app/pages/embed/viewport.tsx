@@ -4,6 +4,7 @@ import "../../shared/ui/css.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import css from "./frame.module.css";
+import { leastHeightAt } from "./low-frame.ts";
 import { canType } from "./options.ts";
 import { play, useFrame } from "./state.ts";
 
@@ -18,6 +19,8 @@ interface ViewportProps {
   readonly lanes?: ReactNode;
   /** Keeps the frame low enough for a laptop's window when it stands in an article's column. */
   readonly isLimited?: boolean;
+  /** Set if the content has another layout in a low frame, and true while it has that one. */
+  readonly isLow?: boolean;
   readonly children: ReactNode;
 }
 
@@ -32,7 +35,7 @@ let lastFrame = "";
 
 /** Scales the stage down if the frame is too small, and reports the height that it needs to the host page. */
 export function StageViewport(props: ViewportProps) {
-  const { grows = false, isStack = false, inert: isInert, height, lanes, isLimited = false, children } = props;
+  const { grows = false, isStack = false, inert: isInert, height, lanes, isLimited = false, isLow, children } = props;
   const [measureRoom, room] = useSize();
   const [measureStage, stage] = useSize();
   const [measureLanes, lanesSize] = useSize();
@@ -44,7 +47,7 @@ export function StageViewport(props: ViewportProps) {
   useLayoutEffect(() => {
     if (room === null || stage === null || room.width === 0) return;
     // Once the run has started, the height is fixed for each width, because the text below the frame would jump.
-    const layout = `${room.width} ${lang}`;
+    const layout = `${room.width} ${lang} ${isLow}`;
     if (started && measuredFor.current === layout) return;
     // The state may be older than the host's last resize.
     const roomHeight = roomElement.current?.clientHeight ?? room.height;
@@ -52,14 +55,16 @@ export function StageViewport(props: ViewportProps) {
     if (roomHeight > 0) measuredFor.current = layout;
     const least = innerHeight - roomHeight + stage.height;
     const limit = isLimited && COLUMN.from <= innerWidth && innerWidth <= COLUMN.to ? COLUMN.height : Infinity;
-    const needed = least + lanesHeight <= limit ? least + lanesHeight : Math.min(least, limit);
+    const measured = least + lanesHeight <= limit ? least + lanesHeight : Math.min(least, limit);
+    // A low frame has less around its stage, so asking for one could make the two layouts take turns.
+    const needed = isLow === undefined ? measured : Math.max(measured, leastHeightAt(innerWidth));
     const asked = useFrame.getState().wantedHeight ?? 0;
     // A lock's picture replaces the viewport of its poster, and must not shrink the frame under the reader's pointer.
     const frame = `${innerWidth} ${lang}`;
     const wantedHeight = started && lastFrame === frame ? Math.max(asked, needed) : needed;
     lastFrame = frame;
     if (Math.abs(wantedHeight - asked) > 1) useFrame.setState({ wantedHeight });
-  }, [room, stage, started, lang, lanesHeight, isLimited]);
+  }, [room, stage, started, lang, lanesHeight, isLimited, isLow]);
   const { width = 0, height: whole = 0 } = room ?? {};
   const scaleIn = (available: number): number =>
     (stage && Math.min(1, available / stage.height, width / stage.width)) || 1;

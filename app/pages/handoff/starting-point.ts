@@ -51,7 +51,11 @@ export async function fromStory(player: ReplayPlayback, lang: Lang): Promise<Sha
   const replay = isEdited ? state.replay : await solvedReplay(player);
   const chapter = withTail(layOut(story.script, first, replay));
   const run = await player.compute((engine) => engine.recordingAt(plot, replay.userActions, chapter.to));
-  return { ...run, view: {}, story: { ...annotationOf(story.script, chapter, lang), origin: plot.startsAt / SECOND } };
+  return {
+    ...run,
+    view: {},
+    story: { ...annotationOf(story.script, chapter, lang, replay.lab !== undefined), origin: plot.startsAt / SECOND },
+  };
 }
 
 /** The chapter's run, with its turns answered as "Show me" would answer them. */
@@ -64,23 +68,31 @@ function solvedReplay(player: ReplayPlayback): Promise<Replay> {
   });
 }
 
-function annotationOf({ staging }: StoryScript, { heading, from, to, scenes }: Chapter, lang: Lang): Annotation {
+function annotationOf(
+  { staging }: StoryScript,
+  { heading, from, to, scenes }: Chapter,
+  lang: Lang,
+  hasLab: boolean,
+): Annotation {
   const plain = (text: Localized): string => oneLine(localize(text, lang));
   let before = from - 1;
-  const captions = scenes.flatMap(({ title, text, note, show, stillTime, moment, edge }): Caption[] => {
-    if (edge !== undefined) return [];
-    // Two scenes can have the same still frame, but two captions cannot have the same time.
-    before = Math.max(before + 1, stillTime);
-    const caption = {
-      at: before / SECOND,
-      heading: plain(title),
-      text: plain(text),
-      note: note && plain(note),
-      highlight: moment?.highlight,
-      show,
-    };
-    return before <= to ? [caption] : [];
-  });
+  const captions = scenes.flatMap(
+    ({ title, text, note, show, focus, dimsRaft, stillTime, moment, edge }): Caption[] => {
+      if (edge !== undefined) return [];
+      // Two scenes can have the same still frame, but two captions cannot have the same time.
+      before = Math.max(before + 1, stillTime);
+      const isFolded = show === "stack" && hasLab && (focus ? focus === "clients" : (staging?.folds ?? dimsRaft));
+      const caption = {
+        at: before / SECOND,
+        heading: plain(title),
+        text: plain(text),
+        note: note && plain(note),
+        highlight: moment?.highlight,
+        show: isFolded ? ("clients" as const) : show,
+      };
+      return before <= to ? [caption] : [];
+    },
+  );
   return {
     title: plain(heading),
     start: from / SECOND,

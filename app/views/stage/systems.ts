@@ -8,7 +8,7 @@ import { redisHeadline } from "./headline/redis-headline.ts";
 import { registerHeadline } from "./headline/register-headline.ts";
 import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
 import { etcdStack } from "./stack/etcd/stack.ts";
-import { etcdLockScenes } from "./stack/lesson/lock-scenes.ts";
+import { etcdLockScenes } from "./stack/folded/etcd-scenes.ts";
 import { terminalScenes } from "./stack/lesson/terminal-scenes.ts";
 import { redisScenes } from "./stack/redis/scenes.ts";
 import { redisStack } from "./stack/redis/stack.ts";

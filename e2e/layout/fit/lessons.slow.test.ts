@@ -7,7 +7,7 @@ import { tokenFaces } from "../../../app/views/stage/stack/picture/faces/token.t
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
 import type { TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
 import { replayedScene } from "../../../app/views/stage/systems.ts";
-import { present, type ProcessId } from "../../../engine/index.ts";
+import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { chapterOf, lengthOf } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { Explorer } from "../../narration/explore.ts";
@@ -17,8 +17,9 @@ import { RULERS } from "./fonts.ts";
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
 const LAPTOP = { width: 1302, height: 405 };
+const PHONE = { width: 336, height: 500 };
 const IMAGE = { width: 978, height: 400 };
-/** Laptops, a slide, embeds and phones. */
+/** Laptops, a slide, embeds, phones and low frames. */
 const ROOMS = [
   LAPTOP,
   { width: 1376, height: 545 },
@@ -26,21 +27,23 @@ const ROOMS = [
   { width: 646, height: 412 },
   { width: 600, height: 370 },
   { width: 366, height: 500 },
-  { width: 336, height: 500 },
+  PHONE,
+  { width: 690, height: 290 },
+  { width: 340, height: 280 },
 ];
 
 /** The most seconds that a lesson may take with Play, and the texts of each still. One after a minus must be absent. */
 const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   "fair-lock": [
     95,
-    "lock/0dd6d05a|lock/476de523|lock/99a9a033|6.0 s|granted",
-    "renewed: 5.97 → 6 s|TTL 6 s",
-    "revision 2|revision 3|revision 4",
-    "last read: A, B, C|B watches it|C watches it",
-    "written by A|renewed: 4.0 → 6 s",
-    "deleted|its lease was revoked|C watches it|B wakes",
+    "lock/0dd6d05a|lock/476de523|lock/99a9a033|has no key|5.0 s",
+    "renewed: 4.0 → 6 s|TTL 6 s|6.0 s|4.0 s|-revision",
+    "revision|2|3|4|holder",
+    "last read: A, B, C|I’m waiting for A.|I’m waiting for B.|watches",
+    "A’s update|renewed: 4.0 → 6 s",
+    "deleted|its lease was revoked|watches|B wakes",
     "last read: B, C|I have the lock.",
-    "lock/99a9a033|-lock/476de523",
+    "C’s update|holder|4|-3",
   ],
   "transaction-lock": [
     92,
@@ -54,13 +57,13 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   ],
   lease: [
     93,
-    "lock/0dd6d05a|9.9 s",
+    "holder|9.9 s",
     "renewed: 7.0 → 10 s",
     "Crashed.|8.0 s",
     "2.0 s",
     "its lease expired|deleted|I have the lock.",
-    "paused|0.8 s",
-    "one lock",
+    "paused for 1 s|0.8 s",
+    "A’s key is gone|No. Just expired|Yes, for 2 s more",
   ],
   watch: [
     78,
@@ -85,7 +88,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   "service-discovery": [
     86,
     "/services/shop/c1 = c1:80|5.0 s",
-    "C watches it|I see A.|-Wrong",
+    "C watches|I see A.|-Wrong",
     "/services/shop/c2 = c2:80|C’s watch fires",
     "deleted|I see B.",
     "no such lease|-/services/shop/c1 = c1:80",
@@ -104,24 +107,24 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   ],
   "zookeeper-lock": [
     99,
-    "lock_…000|A’s znode gets the next number",
+    "lock_…00|0|A’s znode gets the next number",
     "last read: A|I have the lock.",
-    "lock_…001|lock_…002",
-    "B watches it|C watches it",
+    "lock_…00|0|1|2",
+    "watches|I’m waiting for A.|I’m waiting for B.",
     "deleted|B’s watch fires|last read: B, C",
-    "Crashed.|lock_…001|session",
+    "Crashed.|lock_…00|1|session",
     "deleted|the leader expires B’s session|I have the lock.",
   ],
   "setnx-lock": [
     114,
-    "SETNX lock 5.0 s|→ 1|until 5.0 s",
-    "Crashed.|until 5.0 s",
-    "GET lock|→ 5.0 s|Its deadline is 5.0 s. B’s clock says 2.7 s.",
-    "Its deadline is 5.0 s. B’s clock says 6.5 s.",
-    "GETSET lock 10.4 s|→ 5.0 s|→ 10.4 s|until 10.6 s",
-    "DEL lock|I have the lock.",
-    "Its deadline is 5.0 s. B’s clock says 7.2 s.",
-    "one lock|Yes, for 4 s more",
+    "SETNX → 1|deadline|5.0 s",
+    "Crashed.|deadline|5.0 s",
+    "C sends GET|deadline 5.0 is ahead|2.7 s",
+    "deadline 5.0 has passed|6.5 s",
+    "expected 5.0, got 5.0|expected 5.0, got 10.4|10.6 s|written by C",
+    "DEL → 1|I have the lock.",
+    "deadline 5.0 has passed|2.2 s|7.2 s|5 s fast",
+    "No|Yes, for 4 s more",
   ],
   "same-fault": [
     124,
@@ -136,13 +139,44 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   ],
   "job-election": [
     90,
-    "job/5674000100000001|written by A|leads",
-    "B watches it",
+    "A’s update|leads",
+    "watches|I’m on standby.",
     "I am in charge.",
     "1.0 s",
-    "one job",
+    "No. Just expired|Yes, for 4 s more",
     "own deadline: 2.5 s",
-    "I step down.|I am in charge.|-one job",
+    "I step down.|I am in charge.|-No. Just expired",
+  ],
+  "pause-open-write": [
+    125,
+    "I have the lock.|I’m waiting for A.|watches",
+    "paused for 13 s|just before: write the file",
+    "A’s key is gone|B’s update|paused for 14 s",
+    "A’s update|B’s update is lost",
+    "token 2|token 3|A is refused: 2 < 3|highest token: 3",
+    "3 of 3|put",
+    "the leader revokes A’s lease|deleted",
+    "n1|holder|B|revision 3",
+  ],
+  "fencing-token": [
+    88,
+    "I have the lock.|I’m waiting for A.",
+    "Crashed.|A writes|empty",
+    "A writes|B’s update|A’s key is gone",
+    "A’s update|B’s update is lost",
+    "token 2|A writes|checks tokens",
+    "token 3|highest token: 3",
+    "A is refused: 2 < 3|B’s update",
+  ],
+  "fence-the-read": [
+    72,
+    "has read 0|checks tokens",
+    "paused for 4 s|A’s key is gone",
+    "has read 0|token 3|checks tokens",
+    "1|highest token: 2",
+    "1|it should be 2",
+    "highest token: 3|0",
+    "A is refused: 2 < 3|1|-it should be 2",
   ],
 };
 
@@ -232,13 +266,57 @@ it("a dimmed scene has no trail, and its calls travel under their names", async 
   player.play();
   for (await player.show(3); player.state.scene === 3; player.pass(0.1)) {
     const { scene } = pictureOf(player);
-    expect([scene.isRaftFaded, scene.faces.raft.trail]).toEqual([true, null]);
+    expect(scene.faces.raft.trail).toBeNull();
     for (const { marks, pointAt } of tokenFaces(scene, true)) {
       expect(pointAt(0)).not.toEqual(pointAt(1));
       for (const mark of marks) if (mark.is === "text") names.add(textOf(mark));
     }
   }
   expect([...names]).toEqual(expect.arrayContaining(["get", "A, B, C", "watch", "watching"]));
+});
+
+const isFolded = (player: Explorer["player"]) => "tray" in pictureOf(player).scene.layout;
+
+it.each(["lease", "fair-lock", "transaction-lock", "zookeeper-lock", "setnx-lock", "fencing-token", "fence-the-read"])(
+  "%s is folded in every scene, and unfolds while a server is down",
+  async (id) => {
+    const player = playerOf(id);
+    for (const index of player.story.script.scenes.keys()) {
+      await player.reach(index);
+      expect(isFolded(player), `scene ${index + 1}`).toBe(true);
+    }
+    await player.reach(1);
+    const { at } = player.position();
+    await player.dispatch({ type: "crash", process: "n1" as ProcessId });
+    await player.seek(at + 1_000);
+    expect(isFolded(player)).toBe(false);
+    await player.seek(at + 2 * SECOND);
+    await player.dispatch({ type: "restart", process: "n1" as ProcessId });
+    await player.seek(at + 5 * SECOND);
+    expect(isFolded(player)).toBe(true);
+  },
+);
+
+it("a scene about Raft unfolds a folded lesson", async () => {
+  const player = playerOf("pause-open-write");
+  await player.reach(5);
+  expect(isFolded(player)).toBe(false);
+});
+
+it("the fair lock's clients arrive in the order in which they are served", () => {
+  const { programs } = playerOf("fair-lock").state.replay;
+  for (const verb of ["grant", "put"]) {
+    const times = programs.map(({ wire }) => wire.find(({ summary }) => summary.startsWith(verb))!.at);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+  }
+});
+
+it("no client of the ZooKeeper lesson tries to create /locks once the lesson has begun", () => {
+  const { replay, chapter } = playerOf("zookeeper-lock").state;
+  const creates = replay.programs.map(({ wire }) =>
+    wire.filter(({ at, requestName }) => at >= chapter.from && requestName === "create"),
+  );
+  expect(creates.map(({ length }) => length)).toEqual([1, 1, 1]);
 });
 
 it("a fault that spoils the first scene keeps the picture", async () => {
@@ -262,5 +340,5 @@ it("the lesson on SET NX PX shows its command and its token", async () => {
   expect(textsOf(pictureOf(player))).toEqual(
     expect.arrayContaining(["SET lock 0dd6d05a", "NX PX 30000 → OK", "0dd6d05a"]),
   );
-  expect(textsOf(pictureOf(player, ROOMS.at(-1)))).toEqual(expect.arrayContaining(["SET NX PX", "0dd6d05a"]));
+  expect(textsOf(pictureOf(player, PHONE))).toEqual(expect.arrayContaining(["SET NX PX", "0dd6d05a"]));
 });

@@ -73,6 +73,7 @@ export const FIXED = variantOf(COMMON, {
       act: () => ({ do: "decide" }),
       then: ({ params }, _got, here) => ({
         ...startAcquiring(here),
+        ...(params.knowsRoot && { to: "create" }),
         start: params.ownDeadline ? ["session", "deadline"] : ["session"],
       }),
     },

@@ -105,6 +105,7 @@ export const WATCH: ScriptedStory = {
           always({ is: "typed", text: "watch" }),
         ],
         show: "stack",
+        focus: "logs",
         storeOf: N3,
       },
       {

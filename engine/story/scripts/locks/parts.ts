@@ -39,6 +39,7 @@ export const waits = (who: ProcessId): Fact => ({ is: "state", who, state: "wait
 export const done = (who: ProcessId): Fact => ({ is: "state", who, state: "done" });
 export const atStep = (who: ProcessId, step: string): Fact => ({ is: "before", who, step });
 export const called = (who: ProcessId, word: string, count = 1): Fact => ({ is: "called", who, word, count });
+export const numbered = (who: ProcessId, order: number): Fact => ({ is: "numbered", who, order });
 export const sees = (who: ProcessId, ...whom: ProcessId[]): Fact => ({ is: "sees", who, whom });
 export const wronglyBelieves = (who: ProcessId): Fact => all(believes(who), not(holds(who)));
 export const OVERLAP: Fact = { is: "overlap" };

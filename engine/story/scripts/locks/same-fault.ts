@@ -58,6 +58,7 @@ export const SAME_FAULT: ScriptedStory = {
         ],
         claims: [all(IS_CUT, copies(PUT, 1)), always({ is: "free" }), never(believes(A))],
         show: "stack",
+        focus: "logs",
         still: 0.6,
       },
       {
@@ -91,6 +92,7 @@ export const SAME_FAULT: ScriptedStory = {
         ],
         claims: [all(IS_CUT, copies(CREATE, 1)), always({ is: "free" }), never(believes(A))],
         show: "stack",
+        focus: "logs",
         still: 0.6,
       },
       {

@@ -4,7 +4,7 @@ import { isCall, type ProgramReplay } from "../../../../../engine/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { viewAt } from "../../../../shared/view/replayed.ts";
 import type { Hop } from "../hops.ts";
-import type { ReplayedCause, ReplayMoment } from "../replayed-scene.ts";
+import type { ReplayedCause } from "../replayed-scene.ts";
 import type { Lesson } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
 
@@ -12,13 +12,6 @@ type Message = ProgramReplay["wire"][number];
 
 /** A lost call rests where it was lost for this long, so that a still can show it. */
 const LOST_STAYS: Micros = 1.4 * SECOND;
-
-export const lessonOf = ({ replay, staging = {}, at }: ReplayMoment, { since }: ReplayedCause): Lesson => ({
-  replay,
-  staging,
-  at,
-  since,
-});
 
 /** While Raft is dimmed, the clients' calls travel in the place of its messages. */
 export function lessonHops(lesson: Lesson, { options, incident, travels }: ReplayedCause, lang: Lang): readonly Hop[] {

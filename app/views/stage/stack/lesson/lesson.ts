@@ -3,6 +3,7 @@ import { type LeaseView, type Micros, SECOND } from "../../../../../engine/index
 import type { Replay, Staging, ViewsReplay } from "../../../../../engine/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Type, Wordings } from "../picture/text-fit.ts";
+import type { ReplayedCause, ReplayMoment } from "../replayed-scene.ts";
 import { LESSON_WORDS } from "./messages.ts";
 
 export interface Lesson {
@@ -13,6 +14,13 @@ export interface Lesson {
   /** The start of the scene, on the simulation's clock. */
   readonly since: Micros;
 }
+
+export const lessonOf = ({ replay, staging = {}, at }: ReplayMoment, { since }: ReplayedCause): Lesson => ({
+  replay,
+  staging,
+  at,
+  since,
+});
 
 export const NOTE: Type = { size: 13 };
 export const STRONG: Type = { size: 13, weight: 650 };

@@ -16,6 +16,10 @@ export interface Note {
   readonly glyph?: GlyphName;
   /** Default: a quiet ink. */
   readonly paint?: Paint;
+  /** In the folded picture: it is the lesson's subject. */
+  readonly isLarge?: true;
+  /** In the folded picture: the same on two rows. */
+  readonly halves?: readonly [Wordings, Wordings];
 }
 
 /** The sign gives way before the words do. */

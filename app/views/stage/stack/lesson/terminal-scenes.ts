@@ -1,36 +1,41 @@
 import { present, terminalsOf } from "../../../../../engine/index.ts";
 import { etcdStack } from "../etcd/stack.ts";
 import { layoutOf } from "../picture/layout.ts";
+import { HIDDEN, withRaft } from "../picture/scene.ts";
+import { raftContent } from "../picture/scene-content.ts";
 import { replayedCause, type SceneMaker } from "../replayed-scene.ts";
-import {
-  byLastCommand,
-  terminalCounts,
-  terminalLayout,
-  type TerminalScene,
-  terminalSceneOf,
-} from "../terminals/scene.ts";
+import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
-import { lessonHops, lessonOf } from "./calls.ts";
+import { lessonHops } from "./calls.ts";
+import { lessonOf } from "./lesson.ts";
+import { consoleLayout, isCramped, lanesLayout, withoutStore } from "./low-rooms.ts";
 import { revisionTable } from "./revision-table.ts";
 
 /** The scenes of a run on etcd without lock clients. */
-export const terminalScenes: SceneMaker<TerminalScene> = (moment, room, language, ruler) => {
+export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const cause = replayedCause(etcdStack, moment, language);
   const { view, model, incident } = cause;
   const lesson = lessonOf(moment, cause);
   const store = present(view.etcd, "a store");
   const [last] = byLastCommand(store);
   const hasTable = lesson.staging.detail === "revision-table";
-  const layout = hasTable
-    ? layoutOf(room, { ...terminalCounts(view.memberIds.length), ...lessonFooters(lesson, room.width) })
-    : terminalLayout(
-        room,
-        view,
-        terminalsOf(store).find(({ id }) => id === last),
-      );
-  const scene = terminalSceneOf({ view, model, layout, language, ruler }, store, {
-    ...cause.options,
-    hops: lessonHops(lesson, cause, language.lang),
-  });
+  const counts = { ...terminalCounts(view.memberIds.length), ...lessonFooters(lesson, room.width) };
+  const parts = { view, model, language, ruler };
+  const isLow = moment.scene !== undefined && isCramped({ ...room, height: moment.lowest ?? room.height }, counts);
+  if (isLow && moment.scene?.focus === "logs") {
+    const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts) }, withoutStore(cause.options));
+    return { scene: withRaft(lanes, { clients: null, store: null }, []), incident };
+  }
+  const latest = terminalsOf(store).find(({ id }) => id === last);
+  const layout = isLow
+    ? consoleLayout(room, counts)
+    : hasTable
+      ? layoutOf(room, counts)
+      : terminalLayout(room, view, latest);
+  const options = isLow
+    ? { ...cause.options, chain: null, hops: [] }
+    : { ...cause.options, hops: lessonHops(lesson, cause, language.lang) };
+  const whole = terminalSceneOf({ ...parts, layout }, store, options);
+  const scene = isLow ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } } : whole;
   return { scene: hasTable ? { ...scene, table: revisionTable(lesson, scene) } : scene, incident };
 };

@@ -15,7 +15,13 @@ import { changesIn, type Lesson } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
 
 const LARGE_FROM = 360;
+const FOUR_ROWS_FROM = 76;
 const GAP = 5;
+
+function sizesIn({ width, height }: Box): { readonly size: number; readonly padding: number } {
+  if (width >= 2 * LARGE_FROM && height >= 108) return { size: 19, padding: 16 };
+  return width >= LARGE_FROM && height >= 88 ? { size: 15, padding: 14 } : { size: 13, padding: 6 };
+}
 
 /** Without the quotes, "get lock" would read as acquiring it. */
 const quoted = (operations: readonly string[]): string =>
@@ -37,10 +43,12 @@ export function transactionMarks(lesson: Lesson, scene: SceneContent, box: Box):
   );
   const losers = [...new Set(failed.map(({ client }) => client))];
 
-  const { size, padding } = box.width >= LARGE_FROM ? { size: 15, padding: 14 } : { size: 13, padding: 6 };
+  const { size, padding } = sizesIn(box);
   const strong = { size, weight: 700 } as const;
   const width = box.width - 2 * padding;
-  const height = (box.height - padding) / 4;
+  // In a low box, the waiters' leases give way.
+  const rows = box.height >= FOUR_ROWS_FROM ? 4 : 3;
+  const height = (box.height - padding) / rows;
   const rowAt = (place: number): Box => ({
     x: box.x + padding,
     y: box.y + padding / 2 + place * height,
@@ -81,6 +89,6 @@ export function transactionMarks(lesson: Lesson, scene: SceneContent, box: Box):
       "keeping-ink",
     ),
     ...line(2, "Else", quoted(txn.failure), losers.length > 0 ? messages.ran(namesOf(losers)) : [], "danger-ink"),
-    ...placeIn(leasesOf(scene, width), rowAt(3), "start"),
+    ...placeIn(rows > 3 && leasesOf(scene, width), rowAt(3), "start"),
   ];
 }

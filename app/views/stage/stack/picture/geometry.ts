@@ -112,3 +112,9 @@ export function nearestOn(path: Path, target: Point): { readonly length: number;
 /** For the `d` of an SVG path. */
 export const pathData = (path: Path): string =>
   `M${path.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
+
+export interface HopRoute {
+  readonly path: Path;
+  /** Set if a cut lies on the path. */
+  readonly breakAt?: Point;
+}

@@ -17,6 +17,8 @@ export interface Rows {
   readonly isSide: boolean;
   /** A phone has its notes under the discs, so its lanes cannot give up room. */
   readonly isPhone?: boolean;
+  /** A folded picture has opened, so the store stays under the lanes, however wide the room. */
+  readonly isStacked?: true;
   readonly members: number;
   /** The height of the button or the steps at the foot of each client's card. */
   readonly footer?: number;
@@ -54,13 +56,13 @@ export function snugHeights({ isSide, members, footer = 0, keyFooter = 0, termin
 }
 
 function stagesOf(rows: Rows): readonly [Heights, ...Heights[]] {
-  const { isSide, isPhone, terminals, keyFooter } = rows;
+  const { isSide, isPhone, terminals, keyFooter, isStacked } = rows;
   const snug = snugHeights(rows);
   const lowLanes = { ...snug, ...(isSide ? CROWDED : lanesAt(Math.min(54, snug.pitch))) };
   const cramped = { ...lowLanes, top: terminals ? 128 : 62, store: 62 };
   const lowest = isSide
     ? { ...cramped, top: terminals ? 100 : 62, gutter: 20 }
-    : { ...cramped, ...(keyFooter && !isPhone && lanesAt(28)) };
+    : { ...cramped, ...((keyFooter || isStacked) && !isPhone && lanesAt(28)) };
   const usual = { ...snug, ...lanesAt(Math.max(54, snug.pitch)) };
   if (terminals === "tall") return [lowest, lowLanes, snug, { ...snug, top: ENDLESS }];
   if (terminals) {

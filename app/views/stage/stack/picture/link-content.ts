@@ -46,7 +46,7 @@ export function linkContents(
       from.is === "member" && "id" in to && from.id !== to.id && ids.includes(from.id) && ids.includes(to.id);
     if (members.length <= ALL_LINKS_MAX || ids.some((id) => id === pointed) || hops.some(carries)) return true;
     if (look === "down") return pair.some(isMissed);
-    if (layout.ring && look !== "cut") return true;
+    if (layout.lines && look !== "cut") return true;
     if (look === "one-way" || (look === "cut" && a.isAlone === b.isAlone)) return true;
     return pair.some((one) => ["leader", "isolated", "candidate"].includes(one.look));
   };

@@ -95,7 +95,7 @@ export function Breaks({ scene, controls }: PictureProps) {
   const isTouch = useRef(false);
   const stop = all.find(({ id }) => id === focused) ?? all[0];
   return (
-    <div role="toolbar" aria-label={controls?.linksLabel} className={scene.layout.ring && css["many"]}>
+    <div role="toolbar" aria-label={controls?.linksLabel} className={scene.layout.lines && css["many"]}>
       {all.map((link) => {
         const { id } = link;
         const action = controls?.linkAction(link);

@@ -36,7 +36,7 @@ const WIDE_FROM = 560;
 const TAIL = { wide: 120, narrow: 80, phone: 34 };
 const VOTES = { wide: 92, narrow: 120, phone: 150, exercise: 190 };
 export const ROW_NAME = 38;
-const RING = { share: 0.335, widthMin: 250, gap: 16, heightMin: 250, heightEach: 33 };
+const RING = { share: 0.335, widthMin: 250, gap: 16, heightMin: 250, heightOfThree: 230, heightEach: 33 };
 const STAIRS = { share: 0.2, radius: 17, inset: 14, gutter: 34, term: 34 };
 const COLUMNS = { few: 9, many: 12, phone: 5 };
 const SHORT_LOG = 6;
@@ -61,7 +61,9 @@ export function registerHeight(width: number, counts: RegisterCounts): number {
 function ringLayout({ width, height: given }: Room, counts: RegisterCounts): RegisterLayout {
   const { members, isLive, isExercise, labelWidth = 0 } = counts;
   const ringTop = TOP + CARD_HEIGHT;
-  const ringLeast = Math.max(RING.heightMin, members * RING.heightEach);
+  // A replay's ring of three asks for the usual height, but makes do with less in a low frame.
+  const isSqueezed = !isLive && members <= 3 && given > 0;
+  const ringLeast = isSqueezed ? RING.heightOfThree : Math.max(RING.heightMin, members * RING.heightEach);
   // An upright window has room for the rows under the ring, where they show more entries.
   const isUpright = given >= ringTop + Math.max(ringLeast, width / 2) + members * PITCH.snug + 3 * LINE;
   const ringWidth = isUpright ? width / 2 : Math.max(RING.widthMin, RING.share * width);
@@ -94,7 +96,7 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
     stair: { x: 0, y: pitch },
     radius,
     slotKind: "edge",
-    ring,
+    lines: ring,
     rowsHead: { x, y: y - LINE - 1, width: width - x, height: LINE },
     votes: { x: beside, y: TOP, width: width - beside, height: votesHeight },
   };

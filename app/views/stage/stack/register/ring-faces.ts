@@ -105,7 +105,7 @@ export function withoutCrossings(
   pointed: ProcessId | null = null,
 ): readonly LinkContent[] {
   const sides = sidesOf(view.memberIds, view.cuts);
-  if (view.memberIds.length <= CROSSINGS_UP_TO[layout.ring ? "ring" : "stairs"] || sides.length < 2) return links;
+  if (view.memberIds.length <= CROSSINGS_UP_TO[layout.lines ? "ring" : "stairs"] || sides.length < 2) return links;
   return links.filter(
     ({ from, to }) =>
       from === pointed || to === pointed || sides.some((side) => side.includes(from) && side.includes(to)),

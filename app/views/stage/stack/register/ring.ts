@@ -12,9 +12,9 @@ import {
   rounded,
   type Route,
 } from "../picture/geometry.ts";
-import type { RingLines } from "../picture/layout.ts";
+import type { OwnLines } from "../picture/layout.ts";
 
-interface Ring extends RingLines {
+interface Ring extends OwnLines {
   readonly discs: readonly Point[];
   readonly radius: number;
 }

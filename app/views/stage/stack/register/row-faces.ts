@@ -51,15 +51,15 @@ export function withRows(
     const known = countEnd > tail.x ? [] : fields.filter(({ text }) => text !== "–");
     const indexes = known.map(({ text }) => words(ruler, text, SMALL, "ink"));
     const marks = [
-      ...placeIn(layout.ring && words(ruler, face.id, BOLD, "ink"), { ...box, width: ROW_NAME }),
+      ...placeIn(layout.lines && words(ruler, face.id, BOLD, "ink"), { ...box, width: ROW_NAME }),
       ...placeIn(
-        layout.ring && words(ruler, labelOf(labels, face.id), LABEL, "ink-2"),
+        layout.lines && words(ruler, labelOf(labels, face.id), LABEL, "ink-2"),
         { ...box, x: box.x + ROW_NAME },
         "start",
       ),
       ...(filled > 0 ? face.marks : []),
       ...placeIn(hasRemark && words(ruler, note, SMALL, "ink-2", { room, lines: 2 }), { ...box, x }, "start"),
-      ...(layout.ring ? fieldMarks(layout, indexes, tail) : placeIn(column(0, ...indexes), tail)),
+      ...(layout.lines ? fieldMarks(layout, indexes, tail) : placeIn(column(0, ...indexes), tail)),
     ];
     const named = known.map(({ text }, i) => `${FIELD_NAMES.wide[i]} ${text}`);
     return {
@@ -98,7 +98,7 @@ export function rowsHeadMarks(
   if (leader === null || view.memberIds.length < 2) return [];
   const text = (said: string): Piece => words(ruler, said, SMALL, "ink-2");
   const owner = words(ruler, REGISTER_MESSAGES[lang].keptBy(leader), { ...SMALL, weight: 700 }, "leading-ink");
-  if (!layout.ring) return placeIn(row(5, owner, text(REGISTER_MESSAGES[lang].stackedIndexes)), rowsHead, "end");
+  if (!layout.lines) return placeIn(row(5, owner, text(REGISTER_MESSAGES[lang].stackedIndexes)), rowsHead, "end");
   const pieces = FIELD_NAMES[sizeAt(layout.rowsHead.width)].map((name, i) => row(5, i === 0 && owner, text(name)));
   return fieldMarks(layout, pieces, rowsHead);
 }

@@ -74,9 +74,9 @@ export function registerSceneOf(
   const adapt = (raft: RaftFaces): RaftFaces => {
     const own = {
       ...raft,
-      lanes: { marks: layout.ring ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
+      lanes: { marks: layout.lines ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
       origins: { marks: rowsHeadMarks(content, layout) },
-      members: layout.ring ? withRingNotes(content, raft, layout.votes.x - 2, labels) : raft.members,
+      members: layout.lines ? withRingNotes(content, raft, layout.votes.x - 2, labels) : raft.members,
       logs: withRows(content, layout, raft.logs, labels),
     };
     return { ...own, signs: { marks: [...slowLinksFace(content, own).marks, ...raft.signs.marks] } };

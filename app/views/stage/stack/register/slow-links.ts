@@ -28,7 +28,7 @@ export function slowLinksFace({ view, layout, language, ruler }: SceneContent, r
   const marks = [...slowest.values()].flatMap(({ lanes: [from = 0, to = 0], takes }): readonly Mark[] => {
     const { path, breakAt } = linkOf(layout, from, to);
     const latency = formatSpan(language, takes);
-    const text = layout.ring ? REGISTER_MESSAGES[language.lang].slowLink(latency) : latency;
+    const text = layout.lines ? REGISTER_MESSAGES[language.lang].slowLink(latency) : latency;
     const piece = badge(words(ruler, text, { size: 13, weight: 500 }, "danger-ink"), {
       height: 19,
       padding: 5,

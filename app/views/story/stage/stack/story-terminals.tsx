@@ -5,22 +5,27 @@ import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
 import { terminalScenes } from "../../../stage/stack/lesson/terminal-scenes.ts";
 import { Marks } from "../../../stage/stack/picture/paint.tsx";
 import { boxAt } from "../../../stage/stack/picture/routes.ts";
+import type { Scene } from "../../../stage/stack/picture/scene.ts";
 import { StoreList } from "../../../stage/stack/terminals/key-list.tsx";
 import { keyListOf } from "../../../stage/stack/terminals/rows.ts";
 import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
 import { Terminals } from "../../../stage/stack/terminals/terminals.tsx";
 import { type Layers, StoryStack } from "./story-stack.tsx";
 
-const terminalLayers = (scene: TerminalScene, lang: Lang): Layers => ({
-  clients: <Terminals scene={scene} worded={(line) => wordedLine(line, lang)} />,
-  store: (
-    <StoreList
-      scene={scene}
-      list={keyListOf(scene)}
-      instead={scene.table && <Marks of={scene.table.marks} within={boxAt(scene.layout.keys, 0)} />}
-    />
-  ),
-});
+/** A scene about the logs has no terminals in a low frame. */
+function terminalLayers(scene: Scene | TerminalScene, lang: Lang): Layers | null {
+  if (!("console" in scene)) return null;
+  return {
+    clients: <Terminals scene={scene} worded={(line) => wordedLine(line, lang)} />,
+    store: (
+      <StoreList
+        scene={scene}
+        list={keyListOf(scene)}
+        instead={scene.table && <Marks of={scene.table.marks} within={boxAt(scene.layout.keys, 0)} />}
+      />
+    ),
+  };
+}
 
 export function StoryTerminals() {
   return (
