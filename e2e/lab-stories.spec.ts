@@ -19,13 +19,13 @@ test("the user crashes the primary, and five servers lose the lock as well", asy
   await expect(page.getByRole("button", { name: "has B’s lock" })).toHaveCount(3);
 });
 
-for (const [id, says] of [
-  ["failure-detection", /Crashed.*I see B.*Wrong/],
-  ["thundering-herd", "49 wake-ups"],
+for (const [id, scene, says] of [
+  ["failure-detection", 4, /Crashed.*I see B.*Wrong/],
+  ["thundering-herd", 3, "49 wake-ups"],
 ] as const)
   test(`${id} shows its key text on a phone, without overflow or axe violations`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 700 });
-    await page.goto(`/?story=${id}`);
+    await page.goto(`/?story=${id}&scene=${scene}`);
     await expect(page.getByRole("region", { name: "Stage" })).toContainText(says);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
     expect((await new AxeBuilder({ page }).include("[data-layout]").analyze()).violations).toEqual([]);

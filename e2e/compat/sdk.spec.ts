@@ -22,10 +22,17 @@ for (const { name, packed, kept } of RELEASED_RUNS)
           return { ...state, n: unpack(link)?.n, hash: unpack(link)?.hash };
         })
         .toEqual(expected);
-    await reaches(kept.moment);
+    await reaches(onItsCaption(kept.moment, packed));
     await page.evaluate((seconds) => mounted.seek(seconds), kept.later.seconds);
     await reaches(kept.later);
   });
+
+/** A release stopped a microsecond before a caption's moment. A story now rests on that moment itself. */
+function onItsCaption(moment: Observed, packed: string): Observed {
+  const captions = unpack(`#s=${packed}`)?.story?.captions ?? [];
+  const caption = captions.find(({ at }) => Math.round((at - moment.seconds) * 1e6) === 1);
+  return { ...moment, seconds: caption?.at ?? moment.seconds };
+}
 
 /** Runs in the host page. */
 async function observe() {

@@ -131,7 +131,16 @@ test("a second kit is unzipped over the first, and both stories play in a deck o
   const second = await takeKit(page, { url: ownStory(namesake) }, "reveal.js", outputDir);
   // The browser logs that a page on disk cannot fetch, so this page is not watched.
   const deck = await context.newPage();
+  await deck.emulateMedia({ reducedMotion: "reduce" });
   await deck.goto(await writePage(outputDir, first.code + second.code));
-  for (const [i, heading] of ["All is well.", "Another day."].entries())
-    await expect(deck.locator("iframe").nth(i).contentFrame().locator("h1")).toHaveText(heading);
+  const headings = [...OUTAGE.captions.map(({ heading }) => heading), OUTAGE.title];
+  for (const [i, ofStory] of [headings, ["Another day."]].entries()) {
+    const heading = deck.locator("iframe").nth(i).contentFrame().locator("h1");
+    await expect(heading).toHaveText(OUTAGE.title);
+    for (const next of ofStory) {
+      await deck.keyboard.press("PageDown");
+      await expect(heading).toHaveText(next);
+    }
+    await deck.keyboard.press("PageDown");
+  }
 });

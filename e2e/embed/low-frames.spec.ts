@@ -72,6 +72,13 @@ test("a low frame has its title on the poster, and its faults in one menu", asyn
   await expect(page.locator("p[aria-atomic]")).toContainText("You crashed n1.");
 });
 
+test("a frame that is high enough keeps the logs", async ({ page }) => {
+  await page.setViewportSize({ width: 708, height: 680 });
+  await page.goto("/embed.html#story=whole-stack&start=still&at=scene:3");
+  await expect(page.locator("[data-card]")).toHaveCount(3);
+  await expect(page.locator("[data-folded]")).toHaveCount(0);
+});
+
 test("an embed that sizes itself never asks for a low frame", async ({ page, hosts }) => {
   await page.goto(
     hosts.page(`<script src="${hosts.site}lockstep.js"></script>

@@ -60,7 +60,7 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
     .getByRole("button", { name: "Go back" })
     .click();
   await hungUp;
-  await expect(page.getByText("Clients cannot connect while the run is rewound.")).toBeVisible();
+  await expect(page.getByText("Clients cannot connect while the run is rewound.").first()).toBeVisible();
   expect((await new AxeBuilder({ page }).include("main").analyze()).violations).toEqual([]);
 
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -154,7 +154,7 @@ test(
 
     await page.getByRole("slider", { name: "Playback position" }).press("Home");
     await page.getByRole("button", { name: "Discard and go back" }).click();
-    await expect(page.getByText("Clients cannot connect while the run is rewound.")).toBeVisible();
+    await expect(page.getByText("Clients cannot connect while the run is rewound.").first()).toBeVisible();
     await expect(notice).toHaveCount(0);
 
     await page.getByRole("button", { name: "Share" }).first().click();

@@ -24,7 +24,10 @@ for (const lang of ["en", "zh-CN"])
       for (const [i, scene] of (await scenes.all()).entries()) {
         // Crowded marks are hidden, so they cannot receive a real click.
         await scene.dispatchEvent("click");
-        if (run.story.captions !== undefined) await expect(page.locator("[data-highlighted]")).toHaveCount(1);
+        // The titles at Start and End point at nothing.
+        const isCaption = /\d/.test((await scene.textContent()) ?? "");
+        if (run.story.captions !== undefined && isCaption)
+          await expect(page.locator("[data-highlighted]")).toHaveCount(1);
         await atEachSize(page, SIZES, () => expectCleanLayout(page, `${name}, scene ${i + 1}`));
       }
     });

@@ -8,7 +8,7 @@ import {
 } from "../../../engine/annotate.ts";
 import type { RunSpec } from "../../../engine/index.ts";
 import { hostsAt, type Replay } from "../../../engine/replay.ts";
-import { canFold } from "../../views/stage/stack/folded/limits.ts";
+import { canFold } from "../../views/stage/stack/folded/rules.ts";
 
 /** The run's default view comes first. */
 export function viewsOf(replay: Replay, spec: RunSpec): CaptionView[] {

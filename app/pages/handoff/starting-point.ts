@@ -17,6 +17,7 @@ import type { Playback } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { replayAtStop } from "../../playback/replay/stops.ts";
 import { EXTRA_SECONDS_MAX } from "../../shared/link/annotation-schema.ts";
+import { focusOf } from "../../views/stage/stack/folded/rules.ts";
 
 /** A writer may stop right after a fault, so the story continues for this many election timeouts. */
 const TIMEOUTS_AFTER_FAULT = 4;
@@ -76,23 +77,22 @@ function annotationOf(
 ): Annotation {
   const plain = (text: Localized): string => oneLine(localize(text, lang));
   let before = from - 1;
-  const captions = scenes.flatMap(
-    ({ title, text, note, show, focus, dimsRaft, stillTime, moment, edge }): Caption[] => {
-      if (edge !== undefined) return [];
-      // Two scenes can have the same still frame, but two captions cannot have the same time.
-      before = Math.max(before + 1, stillTime);
-      const isFolded = show === "stack" && hasLab && (focus ? focus === "clients" : (staging?.folds ?? dimsRaft));
-      const caption = {
-        at: before / SECOND,
-        heading: plain(title),
-        text: plain(text),
-        note: note && plain(note),
-        highlight: moment?.highlight,
-        show: isFolded ? ("clients" as const) : show,
-      };
-      return before <= to ? [caption] : [];
-    },
-  );
+  const captions = scenes.flatMap((scene): Caption[] => {
+    const { title, text, note, show, stillTime, moment, edge } = scene;
+    if (edge !== undefined) return [];
+    // Two scenes can have the same still frame, but two captions cannot have the same time.
+    before = Math.max(before + 1, stillTime);
+    const isFolded = show === "stack" && hasLab && focusOf(scene, staging) === "clients";
+    const caption = {
+      at: before / SECOND,
+      heading: plain(title),
+      text: plain(text),
+      note: note && plain(note),
+      highlight: moment?.highlight,
+      show: isFolded ? ("clients" as const) : show,
+    };
+    return before <= to ? [caption] : [];
+  });
   return {
     title: plain(heading),
     start: from / SECOND,

@@ -71,7 +71,12 @@ const Listing = memo(function Listing({ client, line, status, rows = 5, label }:
         {lines.map(({ number, indent, tokens }) => {
           const isCurrent = line !== null && number === place.line;
           return (
-            <li key={number} aria-current={isCurrent ? "step" : undefined} style={{ "--indent": indent }}>
+            <li
+              key={number}
+              title={tokens.map(({ text }) => text).join("")}
+              aria-current={isCurrent ? "step" : undefined}
+              style={{ "--indent": indent }}
+            >
               <b>{isCurrent ? client : null}</b>
               <span>{number}</span>
               <Code tokens={tokens} />

@@ -14,7 +14,7 @@ import { type ReplayedCause, replayedCause, type ReplayMoment, type SceneMaker }
 import type { StackSystem } from "../stack-model.ts";
 import type { Details } from "./details.ts";
 import { foldedLayout } from "./layout.ts";
-import { canFold } from "./limits.ts";
+import { canFold, focusOf } from "./rules.ts";
 import { foldedScene } from "./scene.ts";
 
 /** What a system's lessons add to a scene. */
@@ -57,7 +57,7 @@ export function lockScenes(stack: StackSystem, extend: Extension): SceneMaker {
     const counts = countsOf(view, lab, model, options.chain);
     const parts = { view, model, language, ruler };
 
-    const focus = shown?.focus ?? (staging?.folds || shown?.dimsRaft ? "clients" : undefined);
+    const focus = focusOf(shown, staging);
     // An image of a live run shows what its page does. The counts of the moment must not make the picture flap.
     const lasting = { ...counts, keys: counts.clients, ...(!staging?.folds && footers) };
     const isLow = shown !== undefined && isCramped({ ...room, height: moment.lowest ?? room.height }, lasting);

@@ -6,16 +6,18 @@ import { type Counts, type Layout, layoutOf, type Room } from "../picture/layout
 import { laneAt } from "../picture/routes.ts";
 import type { SceneOptions } from "../picture/scene-content.ts";
 
-/** A lower lane cannot be read. More than three members have such lanes in any but a large room. */
-const LANE_MIN = 40;
+/** At this scale, the smallest text still has 11.7 px. */
+const SCALE_MIN = 0.9;
+/** In a room below this height, the lanes must have at least this much, or a break's sign would cover a name. */
+const LOW = { room: 320, lane: 40 };
 /** The signs on the first lane, and the row under the last, need this much. */
 const MARGINS = { above: 18, below: 24 };
 const SEARCH_STEPS = 10;
 
-/** Whether the whole picture would have to be scaled down, or its lanes squeezed. */
+/** Whether the whole picture would have to be scaled down too far to be read, or its lanes squeezed. */
 export function isCramped(room: Room, counts: Counts): boolean {
   const { height, laneHeight } = layoutOf(room, counts);
-  return height > room.height + 1 || (counts.members <= 3 && laneHeight < LANE_MIN);
+  return SCALE_MIN * height > room.height || (room.height < LOW.room && laneHeight < LOW.lane);
 }
 
 /** The usual layout of a higher room, of which this room shows just the lanes. */

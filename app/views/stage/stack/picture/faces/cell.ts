@@ -82,7 +82,7 @@ function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, h
   const outcome = outcomeOf(cell);
   const taken = outcome ? OUTCOME.diameter + OUTCOME.gap : 0;
   const shortestVerb = cell.verb.at(-1) ?? "";
-  const fitsAfterVerb = ruler.widthOf(shortestVerb, { ...SMALL, size: SIZE_MIN }) + taken + MARGINS.verb <= box.width;
+  const fitsAfterVerb = ruler.widthOf(shortestVerb, { ...SMALL, size: SIZE_MIN }) + OUTCOME.diameter <= box.width;
   const endsVerb = hasTwoLines && fitsAfterVerb && ruler.roomFor(shortestVerb, SMALL) < nameWidth;
   const width = box.width - (endsVerb ? 0 : taken);
 
