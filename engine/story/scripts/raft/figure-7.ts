@@ -144,10 +144,7 @@ export const FIGURE_7: ScriptedStory = {
       },
       {
         when: nextIndex(N7, 4),
-        title: [
-          "(f) shares only term 1: the leader resends from index 4.",
-          "(f) 只有任期 1 一致：领导者从索引 4 起重发。",
-        ],
+        title: ["(f) shares only term 1: resend from index 4.", "(f) 只有任期 1 一致：领导者从索引 4 起重发。"],
         text: [
           "Its eight entries of terms 2 and 3 were never committed, and are replaced. All seven logs now match.",
           "它在任期 2 和 3 的八个条目从未提交，全部被覆盖。七份日志至此一致。",
