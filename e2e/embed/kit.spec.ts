@@ -133,6 +133,8 @@ test("a second kit is unzipped over the first, and both stories play in a deck o
   const deck = await context.newPage();
   await deck.emulateMedia({ reducedMotion: "reduce" });
   await deck.goto(await writePage(outputDir, first.code + second.code));
+  // A story draws its title before the deck learns of its steps, and a key in between would be lost.
+  await expect(deck.locator(".reveal.ready section:has(.fragment)")).toHaveCount(2);
   const headings = [...OUTAGE.captions.map(({ heading }) => heading), OUTAGE.title];
   for (const [i, ofStory] of [headings, ["Another day."]].entries()) {
     const heading = deck.locator("iframe").nth(i).contentFrame().locator("h1");
