@@ -5,7 +5,7 @@ import { crash, N1, N2, restart, timeOut } from "../scenario/stories/story.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { stepsOf } from "./cases.ts";
 import { chapterOf } from "./chapter.ts";
-import { all, callsAt, firstAt, holdsAt, isDetailed, logOf, serversAt } from "./facts.ts";
+import { all, firstAt, holdsAt, isDetailed, logOf, serversAt } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import { isolated, leads } from "./scripts/facts.ts";
 import { FIGURE_7 } from "./scripts/raft/figure-7.ts";
@@ -48,11 +48,6 @@ it("lets the leader of Figure 8(c) reach a quorum for its whole term", () => {
   const { replay, at } = stillOf(FIGURE_8_PAPER, 3);
   expect(holdsAt({ is: "reaches", who: N1, count: 3 }, replay, at)).toBe(true);
   expect(firstAt(all(leads(N1), isolated(N1)), replay, 0)).toBeNull();
-});
-
-it.each([3, 5])("scene %i of Figure 8 lists the write that is lost as its latest call", (scene) => {
-  const { replay, at } = stillOf(FIGURE_8_PAPER, scene);
-  expect(callsAt(replay, at).at(-1)).toMatchObject({ value: "x", outcome: "unknown" });
 });
 
 describe("Figure 7", () => {

@@ -74,7 +74,7 @@ export class ReplayRecorder {
     this.#file = lab?.resource?.id;
     const shownLogs = isCrowded(lab) ? undefined : logs;
     this.#servers.sample(this.#now, members, shownLogs);
-    for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight, shownLogs);
+    for (const flight of flights) if (this.#isShown(flight, lab)) this.#recordMessage(flight, shownLogs, lab);
     for (const { what, at, process: by, figures } of notes)
       if (at === frame.at && what.startsWith("vote-") && by !== null)
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
@@ -104,14 +104,17 @@ export class ReplayRecorder {
     return kind !== "heartbeat-ok" && this.#servers.has(from) && this.#servers.has(to);
   }
 
-  #recordMessage(flight: Flight, logs: State["logs"] | undefined): void {
+  #recordMessage(flight: Flight, logs: State["logs"] | undefined, lab: LabView | undefined): void {
     const { id, kind, from, to, sentAt, arrivesAt, lost } = flight;
     if (arrivesAt === null) return;
     let message = this.#messages.get(id);
     if (message === undefined) {
       if (!kind.includes("vote") && kind !== "snapshot" && !this.#isWithinBudget(flight)) return;
       const carries = kind === "append" ? this.#labelsIn(flight, logs?.get(from)) : "";
-      message = { kind, from, to, at: sentAt - this.#startsAt, ...(carries !== "" && { carries }), duration: 0 };
+      // The picture of a lock never marks where an append begins.
+      const place = kind === "append" && lab === undefined && { after: Number(flight.figures["prevIndex"]) };
+      const at = sentAt - this.#startsAt;
+      message = { kind, from, to, at, ...(carries !== "" && { carries }), ...place, duration: 0 };
     }
     this.#messages.set(id, {
       ...message,

@@ -87,9 +87,9 @@ describe("a lesson's members", () => {
     ["first-election", 4, "voted n5"],
     ["first-election", 5, "voted n5"],
     ["first-election", 5, "3 of 5 votes"],
-    ["figure-7", 2, "t8"],
-    ["figure-7", 2, "voted n1"],
-    ["figure-8-paper", 2, "voted n5"],
+    ["figure-7", 2, "term 8"],
+    ["figure-7", 2, "(a) voted n1"],
+    ["figure-8-paper", 2, "S3 voted n5"],
   ])("%s, scene %i shows “%s”", (id, scene, text) => {
     expect(textsOf(sceneImage(id, scene))).toContain(text);
   });

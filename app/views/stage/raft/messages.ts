@@ -44,6 +44,7 @@ export const RAFT_MESSAGES = defineMessages({
     newerLog: (candidate: string, ours: string, theirs: string) =>
       `the voter’s log (${ours}) is more up to date than ${candidate}’s (${theirs})`,
     alreadyVoted: (id: string) => `already voted for ${id} in this term`,
+    lowerTerm: (theirs: string, ours: string) => `its term, ${theirs}, is lower than the voter’s, ${ours}`,
     leaderAlive: (id: string) =>
       `${id} had been heard from as the leader less than an election timeout before (CheckQuorum)`,
     lateTimers: {
@@ -119,6 +120,7 @@ export const RAFT_MESSAGES = defineMessages({
     uncounted: (ids) => `${ids} 投了赞成票，但没有被计入。`,
     newerLog: (candidate, ours, theirs) => `投票者的日志（${ours}）比 ${candidate} 的（${theirs}）更新`,
     alreadyVoted: (id) => `本任期已投给 ${id}`,
+    lowerTerm: (theirs, ours) => `它的任期 ${theirs} 低于投票者的任期 ${ours}`,
     leaderAlive: (id) => `不到一个选举超时之前还收到过 ${id} 以领导者身份发来的消息（CheckQuorum）`,
     lateTimers: { disk: "它等待磁盘时计时器停了", pause: "它停顿时计时器停了", clock: "它的计时器走得慢" },
     stillFollows: (cause, id) => `${cause}，所以它仍把 ${id} 当作领导者（CheckQuorum）`,

@@ -146,12 +146,13 @@ export function explainIgnoredElection(language: Language, shown: Candidacy, all
 }
 
 function describeReason(language: Language, candidate: string, voter: ProcessId, reason: Note["figures"]): string {
-  const { newerLog, lastEntry, alreadyVoted, leaderAlive, stillLeader, lateTimers, stillFollows } =
+  const { newerLog, lastEntry, alreadyVoted, lowerTerm, leaderAlive, stillLeader, lateTimers, stillFollows } =
     RAFT_MESSAGES[language.lang];
   const { rule, vote, leader, lateBy } = reason;
   if (lateBy === "disk" || lateBy === "pause" || lateBy === "clock")
     return stillFollows(lateTimers[lateBy], String(leader));
   if (rule === "one-vote-a-term" && typeof vote === "string") return alreadyVoted(vote);
+  if (rule === "lower-term") return lowerTerm(String(reason["theirs"]), String(reason["ours"]));
   if (rule === "leader-lease") return leader === voter ? stillLeader : leaderAlive(String(leader));
   if (rule !== "log-up-to-date") return language.translateText("rule", String(rule), reason);
   const entry = (name: string): string => {

@@ -6,6 +6,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, copies, down, HAS_LEADER, LEADERLESS, leads, QUORUM } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const change = (ms: number, operation: MembershipStep["operation"]) =>
   atMs(ms, { type: "membership", member: N1, transition: "auto", steps: [{ operation, id: N4 }] });
@@ -34,6 +35,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
   ]),
   endsAt: 1.35,
   branches: { voter: stepsOf([...BEFORE, change(460, "add-voter"), write(600, "b", N1)]) },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["Catch up first,\nvote later.", "先追上进度，\n再参与投票。"],
@@ -50,7 +52,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "n1 和 n2 是三台中的两台，集群还能工作。但它再也经不起故障了，需要一台替补。",
         ],
         claims: [always(all(down(N3), leads(N1), QUORUM))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: 0.46,
@@ -60,7 +62,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "变更也是一个日志条目，和写入一样要提交。学习者接收日志，但没有投票权。现在还没人连得上 n4。",
         ],
         claims: [AS_LEARNER, always(CUT_OFF)],
-        show: "servers",
+        show: "stack",
       },
       {
         when: 0.6,
@@ -70,7 +72,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "多数派仍然是三个投票成员中的两个。就算 n4 永远不应答，集群也没有损失。",
         ],
         claims: [all(confirmed("b"), copies("b", 2)), always(all(CUT_OFF, QUORUM))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: not(CUT_OFF),
@@ -80,7 +82,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "它的网络通了，领导者把日志发给它。数据多时这可能要几分钟，但没有哪次写入需要等它。",
         ],
         claims: [{ is: "applied", who: N4, entry: "b" }, always(HAS_LEADER), never(AS_VOTER)],
-        show: "servers",
+        show: "stack",
       },
       {
         when: 1,
@@ -90,7 +92,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "多数派变成四台中的三台，而 n4 已能当这第三台：“c”提交了。接下来，运维人员会移除 n3。",
         ],
         claims: [AS_VOTER, all(confirmed("c"), copies("c", 3)), always(down(N3))],
-        show: "servers",
+        show: "stack",
         until: 1.3,
       },
       {
@@ -108,7 +110,7 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "n1 和 n2 按旧规则（三台中的两台）提交了变更。从此，多数派是四台中的三台。",
         ],
         claims: [AS_VOTER, always(all(CUT_OFF, down(N3)))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: 0.6,
@@ -118,7 +120,8 @@ export const ADD_A_MEMBER: ScriptedStory = {
           "只有 n1 和 n2 彼此连通。它们连移除 n4 都做不到，因为那次变更同样需要多数派。",
         ],
         claims: [always(all(LEADERLESS, not(QUORUM))), never(confirmed("b"))],
-        show: "servers",
+        show: "stack",
+        still: 0.7,
         until: 0.9,
       },
     ],

@@ -3,6 +3,7 @@ import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
 import { always } from "../../claims.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
+import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 
 export const CRASH_THE_LEADER: ScriptedStory = {
   id: "crash-the-leader",
@@ -11,6 +12,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
   steps: [],
   endsAt: 1.3,
   branches: {},
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["What if the leader crashes?", "领导者宕机了会怎样？"],
@@ -27,14 +29,15 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "它不停地发送心跳。每收到一次心跳，跟随者的计时器（外圈）就会重置。",
         ],
         claims: [always(HAS_LEADER), { is: "sent", kind: "heartbeat" }],
-        show: "servers",
+        ...RING_ALONE,
+        names: ["heartbeats"],
       },
       {
         when: 0.5,
         title: ["Stop the leader.", "让领导者停下来。"],
         text: ["Any way you like. Nothing can break.", "用什么办法都行，不会弄坏任何东西。"],
         claims: [always(HAS_LEADER)],
-        show: "servers",
+        ...RING_ALONE,
         turn: { until: LEADER_STOPPED, hint: ["Click {leader}.", "点击 {leader}。"], solve: "crash" },
       },
       {
@@ -45,7 +48,8 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "没有人通知其他服务器。它们只是收不到心跳，计时器一点点走完。每个计时器的长短都是随机的。",
         ],
         claims: [always(LEADERLESS), always(QUORUM)],
-        show: "servers",
+        ...RING_ALONE,
+        names: ["timeouts"],
         still: 0.62,
       },
       {
@@ -56,7 +60,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "{asker} 开启新的任期，向大家拉票。每个任期里，每台服务器只有一票。",
         ],
         claims: [{ is: "roles", role: "candidate", count: 1 }, always(LEADERLESS), always(QUORUM)],
-        show: "servers",
+        ...RING_ALONE,
         still: { is: "roles", role: "follower", count: 3, term: 2 },
         pace: [{ to: HAS_LEADER, seconds: 10 }],
       },
@@ -68,7 +72,7 @@ export const CRASH_THE_LEADER: ScriptedStory = {
           "{leader} 成为任期 {term} 的领导者。不可能有两台同时拿到三票，所以一个任期不会有两个领导者。",
         ],
         claims: [{ is: "elected", votes: 3 }, always(HAS_LEADER)],
-        show: "servers",
+        ...RING_ALONE,
       },
     ],
   },

@@ -20,6 +20,7 @@ import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { commitIndex, hasLog, haveLogs, leads, matchIndex, nextIndex, votedFor } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 const LONGEST = [...LEADER, 7, 7];
@@ -55,6 +56,7 @@ export const FIGURE_7: ScriptedStory = {
   steps: stepsOf([timeOut(20, N1), ...SLOW_REPLIES]),
   endsAt: 0.21,
   branches: { "d-leads": stepsOf([timeOut(20, N5)]) },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["Figure 7: seven logs\nbecome one.", "图 7：七份日志\n归于一致。"],
@@ -62,7 +64,7 @@ export const FIGURE_7: ScriptedStory = {
     topic: ["Figure 7 of the Raft paper: log inconsistencies", "Raft 论文图 7：日志不一致"],
     poster: 0.01,
     speed: 0.004,
-    staging: { paperNames: ["", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"] },
+    staging: { paperNames: ["", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"], indexes: ["commit", "match", "next"] },
     scenes: [
       {
         when: 0,
@@ -75,7 +77,7 @@ export const FIGURE_7: ScriptedStory = {
           always(haveLogs(...LOGS)),
           always(all(...[N7, N3, N6, N2, N1, N4, N5].map((id, i) => possibleVotes(id, i + 1)))),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "asks", who: N1 },
@@ -94,7 +96,7 @@ export const FIGURE_7: ScriptedStory = {
           { is: "refuses-vote", who: N5, rule: "log-up-to-date" },
         ],
         still: 0.048,
-        show: "servers",
+        show: "stack",
       },
       {
         when: 0.052,
@@ -110,7 +112,8 @@ export const FIGURE_7: ScriptedStory = {
             ...[N2, N3, N6, N7].map((from): Fact => ({ is: "sent", kind: "append-refused", from })),
           ),
         ],
-        show: "servers",
+        show: "stack",
+        names: ["appends"],
       },
       {
         when: nextIndex(N2, 10),
@@ -120,7 +123,8 @@ export const FIGURE_7: ScriptedStory = {
           "索引 9 一致，(a) 便接受其余条目，它的 nextIndex 从 10 变为 12。七台中有四台存下空条目，整份日志随之提交。",
         ],
         claims: [all(repaired(N2), commitIndex(N1, 11), { is: "copies", entry: "", count: 4 })],
-        show: "servers",
+        show: "stack",
+        names: ["appends"],
       },
       {
         when: nextIndex(N3, 5),
@@ -130,7 +134,8 @@ export const FIGURE_7: ScriptedStory = {
           "论文的基本规则是每被拒绝一次，nextIndex 退一格。这里与 etcd 一样，拒绝消息会注明日志止于何处。",
         ],
         claims: [repaired(N3), always(leads(N1))],
-        show: "servers",
+        show: "stack",
+        names: ["appends"],
       },
       {
         when: nextIndex(N6, 6),
@@ -140,7 +145,8 @@ export const FIGURE_7: ScriptedStory = {
           "它的日志止于任期 4。领导者在该任期的最后一个条目位于索引 5，所以 (e) 的索引 6 和 7 被覆盖。",
         ],
         claims: [repaired(N6), always(leads(N1))],
-        show: "servers",
+        show: "stack",
+        names: ["appends"],
       },
       {
         when: nextIndex(N7, 4),
@@ -150,7 +156,8 @@ export const FIGURE_7: ScriptedStory = {
           "它在任期 2 和 3 的八个条目从未提交，全部被覆盖。七份日志至此一致。",
         ],
         claims: [all(repaired(N7), { is: "same-logs" })],
-        show: "servers",
+        show: "stack",
+        names: ["appends"],
         until: 0.19,
       },
       {
@@ -168,7 +175,7 @@ export const FIGURE_7: ScriptedStory = {
           "原本只有 (d) 存有它们。未提交的条目可能被覆盖，也可能留下，客户端不能作任何假定。",
         ],
         claims: [all(leads(N5), hasLog(N5, [...LONGEST, 8]), commitIndex(N5, 13), { is: "same-logs" })],
-        show: "servers",
+        show: "stack",
         until: 0.1,
       },
     ],

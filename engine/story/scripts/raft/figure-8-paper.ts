@@ -24,6 +24,7 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { commitIndex, confirmed, copies, down, haveLogs, leads, matchIndex, votedFor } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const PANEL_A = haveLogs([1, 2], [1, 2], [1], [1], [1]);
 const PANEL_B = haveLogs([1, 2], [1, 2], [1], [1], [1, 3]);
@@ -71,10 +72,10 @@ export const FIGURE_8_PAPER: ScriptedStory = {
   spec: cluster(2, { members: 5, clients: 3, ...STEADY }),
   startsAt: 0,
   isDetailed: true,
-  unlistedWrites: ["y", "z"],
   steps: stepsOf([...UNTIL_PANEL_C, ...INDEX_3_IS_LATE, ...N5_RETURNS, restart(645, N1)]),
   endsAt: 0.78,
   branches: { safe: stepsOf([...UNTIL_PANEL_C, ...N5_RETURNS]) },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["Figure 8: a majority\nis not enough.", "图 8：存于多数派\n还不够。"],
@@ -82,7 +83,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
     topic: ["Figure 8 of the Raft paper, with five servers", "Raft 论文图 8（五台服务器）"],
     poster: 0.5,
     speed: 0.02,
-    staging: { paperNames: ["S1", "S2", "S3", "S4", "S5"] },
+    staging: { paperNames: ["S1", "S2", "S3", "S4", "S5"], indexes: ["commit", "match"] },
     scenes: [
       {
         when: 0.17,
@@ -93,7 +94,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
         ],
         claims: [all(PANEL_A, { is: "leads", who: N1, term: 2 }), never(copies("x", 3))],
         still: 0.235,
-        show: "servers",
+        show: "stack",
       },
       {
         when: down(N1),
@@ -104,7 +105,8 @@ export const FIGURE_8_PAPER: ScriptedStory = {
         ],
         claims: [all(PANEL_B, { is: "leads", who: N5, term: 3 }, votedFor(N5, N3, N4)), never(copies("y", 2))],
         still: 0.345,
-        show: "servers",
+        show: "stack",
+        pace: [{ to: 0.345, seconds: 7 }],
       },
       {
         when: down(N5),
@@ -118,8 +120,8 @@ export const FIGURE_8_PAPER: ScriptedStory = {
           never(X_COMMITTED),
         ],
         still: 0.51,
-        show: "servers",
-        pace: [{ from: leads(N1), to: PANEL_C, seconds: 7 }],
+        show: "stack",
+        pace: [{ to: 0.51, seconds: 10 }],
       },
       {
         when: all(down(N1), PANEL_C),
@@ -129,7 +131,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
           "它的日志止于任期 3，比 n2、n3 和 n4 的都新。这三台都投票给它。",
         ],
         claims: [all(PANEL_C, leads(N5), votedFor(N5, N2, N3, N4))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "sent", kind: "append-refused", from: N2, to: N5 },
@@ -140,7 +142,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
         ],
         claims: [all(PANEL_D, leads(N5)), never(confirmed("x"))],
         still: PANEL_D,
-        show: "servers",
+        show: "stack",
         pace: [{ to: copies("y", 4), seconds: 5 }],
         until: 0.72,
       },
@@ -160,7 +162,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
         ],
         claims: [all(PANEL_E, commitIndex(N1, 3)), never(commitIndex(N1, 2))],
         still: 0.535,
-        show: "servers",
+        show: "stack",
       },
       {
         when: down(N1),
@@ -178,7 +180,7 @@ export const FIGURE_8_PAPER: ScriptedStory = {
           always(PANEL_E),
           never(leads(N5)),
         ],
-        show: "servers",
+        show: "stack",
         until: 0.62,
       },
     ],

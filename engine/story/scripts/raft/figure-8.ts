@@ -5,9 +5,11 @@ import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { copies, down, leads, runs } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 export const FIGURE_8: ScriptedStory = {
   ...caseNamed("figure-8"),
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["A majority had it.\nIt was not safe.", "多数派已经存下，\n却并不安全。"],
@@ -35,7 +37,7 @@ export const FIGURE_8: ScriptedStory = {
           },
           never(copies("x", 2)),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "leads", who: N2, term: 2 },
@@ -54,7 +56,8 @@ export const FIGURE_8: ScriptedStory = {
           },
           never(copies("y", 2)),
         ],
-        show: "servers",
+        show: "stack",
+        hurriesOn: true,
         pace: [{ to: { is: "down", who: N2 }, seconds: 5 }],
       },
       {
@@ -70,7 +73,7 @@ export const FIGURE_8: ScriptedStory = {
           always(runs(N1)),
           never(copies("x", 3)),
         ],
-        show: "servers",
+        show: "stack",
         pace: [{ to: { is: "committed", who: N1, entry: "x" }, seconds: 8 }],
       },
       {
@@ -81,7 +84,7 @@ export const FIGURE_8: ScriptedStory = {
           "n3 投了它一票：n2 的最后一个条目 y，任期比 x 的大。",
         ],
         claims: [{ is: "leads", who: N2, term: 5 }, { is: "copies", entry: "y", term: 2, count: 1 }, always(down(N1))],
-        show: "servers",
+        show: "stack",
         pace: [{ from: { is: "asks", who: N2, term: 5 }, to: { is: "leads", who: N2 }, seconds: 8 }],
       },
       {
@@ -102,7 +105,7 @@ export const FIGURE_8: ScriptedStory = {
           },
           never({ is: "applied", who: N2, entry: "x" }),
         ],
-        show: "servers",
+        show: "stack",
         until: 1.4,
       },
       {
@@ -124,7 +127,7 @@ export const FIGURE_8: ScriptedStory = {
           { is: "committed", who: N1, entry: "x" },
           never(all({ is: "committed", who: N1, entry: "x" }, { is: "copies", entry: "", term: 4, count: 1 })),
         ],
-        show: "servers",
+        show: "stack",
         pace: [{ to: { is: "committed", who: N1, entry: "x" }, seconds: 8 }],
       },
       {
@@ -141,7 +144,8 @@ export const FIGURE_8: ScriptedStory = {
           never(leads(N2)),
           always(any(copies("x", 2), copies("x", 3))),
         ],
-        show: "servers",
+        show: "stack",
+        still: 1.156, // the refusal is on its way
         pace: [{ from: { is: "asks", who: N2, term: 5 }, to: 1.175, seconds: 8 }],
         until: 1.25,
       },

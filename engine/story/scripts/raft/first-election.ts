@@ -4,6 +4,7 @@ import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { leads } from "../facts.ts";
+import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 
 export const FIRST_ELECTION: ScriptedStory = {
   id: "first-election",
@@ -12,6 +13,7 @@ export const FIRST_ELECTION: ScriptedStory = {
   steps: [],
   endsAt: 0.4,
   branches: {},
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["Nobody leads yet.", "还没有领导者。"],
@@ -28,7 +30,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           "每次写入它们都要达成一致，所以得有一台来领导。没有谁被事先指定。选举按任期计数，现在是任期 0。",
         ],
         claims: [always({ is: "roles", role: "follower", count: 5, term: 0 })],
-        show: "servers",
+        ...RING_ALONE,
       },
       {
         when: 0.05,
@@ -38,7 +40,8 @@ export const FIRST_ELECTION: ScriptedStory = {
           "服务器的外圈是它的计时器，时长在 100 到 500 毫秒之间随机选取。没有领导者发话，五个计时器都在往下走。",
         ],
         claims: [always({ is: "timers", fromMs: 100, toMs: 500 }), always({ is: "roles", role: "follower", count: 5 })],
-        show: "servers",
+        ...RING_ALONE,
+        names: ["timeouts"],
       },
       {
         when: { is: "asks", who: N5 },
@@ -51,7 +54,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           all({ is: "roles", role: "candidate", count: 1, term: 1 }, { is: "votes", who: N5, count: 1 }),
           { is: "sent", kind: "vote-request", from: N5 },
         ],
-        show: "servers",
+        ...RING_ALONE,
         still: 0.1385, // the requests are on their way
         pace: [{ to: { is: "sent", kind: "vote-granted" }, seconds: 9 }],
       },
@@ -66,7 +69,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           { is: "roles", role: "follower", count: 4, term: 1 },
           { is: "votes", who: N5, count: 2 },
         ],
-        show: "servers",
+        ...RING_ALONE,
         pace: [{ to: { is: "leads", who: N5 }, seconds: 11 }],
       },
       {
@@ -77,7 +80,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           "三票就是多数派，n5 不必再等。剩下的只有两票，这个任期不可能再有别人当选。",
         ],
         claims: [{ is: "elected", votes: 3 }, always({ is: "roles", role: "leader", count: 1, term: 1 })],
-        show: "servers",
+        ...RING_ALONE,
       },
       {
         when: 0.2,
@@ -91,7 +94,9 @@ export const FIRST_ELECTION: ScriptedStory = {
           always(leads(N5)),
           never({ is: "asks" }),
         ],
-        show: "servers",
+        ...RING_ALONE,
+        still: 0.2015, // the heartbeats are on their way
+        names: ["heartbeats"],
         until: 0.36,
       },
     ],

@@ -10,6 +10,7 @@ import {
   N3,
   partition,
   restart,
+  timeOut,
   write,
 } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
@@ -17,6 +18,7 @@ import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, copies, down, leads, runs } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 export const LOG_REPAIR: ScriptedStory = {
   id: "log-repair",
@@ -31,6 +33,7 @@ export const LOG_REPAIR: ScriptedStory = {
     write(700, "c", null, C2),
     atMs(820, { type: "transfer", to: N3 }),
     restart(1_000, N1),
+    timeOut(1_005, N1),
   ]),
   endsAt: 1.2,
   branches: {
@@ -40,6 +43,7 @@ export const LOG_REPAIR: ScriptedStory = {
       restart(850, N3),
     ]),
   },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["The leader’s log wins.", "以领导者的日志为准。"],
@@ -68,7 +72,7 @@ export const LOG_REPAIR: ScriptedStory = {
           never(copies("b", 2)),
           never(confirmed("b")),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "asks", who: N2 },
@@ -86,29 +90,42 @@ export const LOG_REPAIR: ScriptedStory = {
           ),
           always(down(N1)),
         ],
-        show: "servers",
+        show: "stack",
+        still: 0.93,
+        pace: [{ to: 0.93, seconds: 9 }],
       },
       {
         when: { is: "runs", who: N1 },
-        title: ["n1 is back, with “b” on its disk.", "n1 回来了，磁盘上还有“b”。"],
+        title: ["n1 is back, two terms behind.", "n1 回来了，落后两个任期。"],
         text: [
-          "The leader sends new entries, and identifies the previous one by index and term. The follower must have that exact entry.",
-          "领导者发来新条目时，会注明前一个条目的位置和任期。跟随者必须正好有那个条目才行。",
+          "It still has “b”, and asks for votes for term 2. The others are in term 3, and refuse any candidate with a lower term: they do not even answer.",
+          "它还留着“b”，并为任期 2 拉票。另外两台已在任期 3，会拒绝任何任期更低的候选者：连回复都不给。",
         ],
-        claims: [always(copies("b", 1)), always(runs(N1)), { is: "sent", kind: "append", from: N3, to: N1 }],
-        show: "servers",
+        claims: [
+          all({ is: "asks", who: N1, term: 2 }, { is: "sent", kind: "vote-request", from: N1, to: N2 }),
+          always(all(copies("b", 1), runs(N1), { is: "leads", who: N3, term: 3 }, { is: "follows", who: N2, term: 3 })),
+          never({ is: "votes", who: N1, count: 2 }),
+        ],
+        show: "stack",
+        still: 1.025, // both requests have arrived
+        pace: [{ from: 1.005, to: 1.025, seconds: 4 }],
       },
       {
-        when: { is: "sent", kind: "append-refused", from: N1 },
+        when: { is: "follows", who: N1, term: 3 },
         title: ["The logs do not match.", "日志不匹配。"],
         text: [
-          "n1 refuses, and says where its log ends. The leader goes back to the last entry that both share, “a”, and sends all that follows.",
-          "n1 拒绝了，并告知自己的日志止于何处。领导者退回到双方最后一个相同的条目“a”，把之后的全部发来。",
+          "The leader names the entry before its new ones, by index and term. n1 lacks it, and refuses. So the leader goes back to the last entry that both share, “a”, and sends all that follows.",
+          "领导者发来新条目时，会注明前一个条目的索引和任期。n1 没有那个条目，于是拒绝。领导者退回到双方最后一个相同的条目“a”，把之后的全部发来。",
         ],
-        claims: [{ is: "copies", entry: "a", count: 3, index: 2 }, never({ is: "same-logs" }), always(leads(N3))],
-        show: "servers",
-        still: 1.082, // the entries are on their way
-        pace: [{ to: { is: "copies", entry: "b", count: 0 }, seconds: 11 }],
+        claims: [
+          all({ is: "sent", kind: "append-refused", from: N1 }, { is: "copies", entry: "a", count: 3, index: 2 }),
+          never({ is: "same-logs" }),
+          always(leads(N3)),
+        ],
+        show: "stack",
+        names: ["appends"],
+        still: 1.088, // the entries are on their way
+        pace: [{ from: 1.06, to: { is: "copies", entry: "b", count: 0 }, seconds: 8 }],
       },
       {
         when: { is: "copies", entry: "b", count: 0 },
@@ -118,7 +135,8 @@ export const LOG_REPAIR: ScriptedStory = {
           "三份日志又一致了。只有从未提交的条目才会这样被丢掉。",
         ],
         claims: [always({ is: "same-logs" }), always(copies("c", 3)), never(confirmed("b"))],
-        show: "servers",
+        show: "stack",
+        still: 1.1,
       },
       {
         chapter: {
@@ -135,7 +153,8 @@ export const LOG_REPAIR: ScriptedStory = {
           "日志不能无限增长。另外两台把当前状态存成快照，再丢掉最旧的条目。",
         ],
         claims: [always(down(N3)), all(...["a", "b", "c", "d", "e"].map((value) => confirmed(value)), copies("a", 0))],
-        show: "servers",
+        show: "stack",
+        pace: [{ to: confirmed("e"), seconds: 8 }],
       },
       {
         when: { is: "runs", who: N3 },
@@ -148,7 +167,7 @@ export const LOG_REPAIR: ScriptedStory = {
           { is: "sent", kind: "snapshot", to: N3 },
           all({ is: "applied", who: N3, entry: "e" }, { is: "copies", entry: "e", count: 2 }),
         ],
-        show: "servers",
+        show: "stack",
         pace: [{ from: { is: "sent", kind: "snapshot" }, to: { is: "applied", who: N3, entry: "e" }, seconds: 5 }],
         until: 0.97,
       },

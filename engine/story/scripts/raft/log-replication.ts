@@ -5,6 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all, any, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { commitIndex, confirmed, copies, down, leads, matchIndex } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const APPLIED_BY_FOLLOWERS = all(...[N2, N3].map((who): Fact => ({ is: "applied", who, entry: "x" })));
 
@@ -13,11 +14,10 @@ export const LOG_REPLICATION: ScriptedStory = {
   spec: cluster(10),
   startsAt: 0,
   isDetailed: true,
-  hasStack: true,
-  picture: "register",
   steps: stepsOf([write(260, "x", N1)]),
   endsAt: 0.65,
   branches: { unacknowledged: stepsOf([write(260, "x", N1), crash(312, N1)]) },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["How a write reaches\nevery server", "一次写入如何\n到达每台服务器"],
@@ -25,6 +25,7 @@ export const LOG_REPLICATION: ScriptedStory = {
     topic: ["Log replication", "日志复制"],
     poster: 0.3,
     speed: 0.005,
+    staging: { indexes: ["commit", "match"] },
     scenes: [
       {
         when: 0.26,
@@ -35,6 +36,7 @@ export const LOG_REPLICATION: ScriptedStory = {
         ],
         claims: [always(all(leads(N1), copies("", 3))), { is: "sent", kind: "request", to: N1 }],
         show: "stack",
+        hides: ["indexes"],
       },
       {
         when: copies("x", 1),
@@ -46,6 +48,8 @@ export const LOG_REPLICATION: ScriptedStory = {
         claims: [{ is: "copies", entry: "x", index: 2, term: 1, count: 1 }, never(confirmed("x"))],
         still: 0.305, // the copies are on their way
         show: "stack",
+        hides: ["indexes"],
+        names: ["appends"],
       },
       {
         when: copies("x", 2),
@@ -60,6 +64,9 @@ export const LOG_REPLICATION: ScriptedStory = {
           never(confirmed("x")),
         ],
         show: "stack",
+        still: 0.321, // the replies are on their way
+        hides: ["indexes"],
+        names: ["appends"],
       },
       {
         when: commitIndex(N1, 2),

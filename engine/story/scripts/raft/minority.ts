@@ -5,6 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, CONNECTED, copies, leads } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 export const MINORITY: ScriptedStory = {
   id: "minority",
@@ -18,6 +19,7 @@ export const MINORITY: ScriptedStory = {
   ]),
   endsAt: 1.1, // after a longer partition, the minority would rejoin with a higher term and force an election
   branches: {},
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["Two of five\ncannot commit.", "五台中的两台\n无法提交。"],
@@ -38,7 +40,8 @@ export const MINORITY: ScriptedStory = {
           always(leads(N5)),
           never({ is: "committed", who: N5, entry: "a" }),
         ],
-        show: "servers",
+        show: "stack",
+        still: 0.446, // the copies are on their way
         pace: [{ to: { is: "committed", who: N5, entry: "a" }, seconds: 11 }],
       },
       {
@@ -52,7 +55,7 @@ export const MINORITY: ScriptedStory = {
           all({ is: "committed", who: N5, entry: "a" }, { is: "acknowledged", who: N5, entry: "a", count: 3 }),
           { is: "sent", kind: "response", from: N5 },
         ],
-        show: "servers",
+        show: "stack",
         still: { is: "acknowledged", who: N5, entry: "a", count: 3 },
         pace: [{ to: 0.48, seconds: 3 }],
       },
@@ -74,7 +77,8 @@ export const MINORITY: ScriptedStory = {
           always(leads(N5)),
           never(confirmed("b")),
         ],
-        show: "servers",
+        show: "stack",
+        still: 0.61,
         pace: [{ to: 0.61, seconds: 7 }],
       },
       {
@@ -88,7 +92,8 @@ export const MINORITY: ScriptedStory = {
           all({ is: "leads", who: N5 }, { is: "leads", who: N2 }, { is: "reaches", who: N2, count: 3 }),
           never({ is: "committed", who: N5, entry: "b" }),
         ],
-        show: "servers",
+        show: "stack",
+        still: 0.76,
         pace: [{ to: leads(N2), seconds: 6 }],
       },
       {
@@ -99,14 +104,14 @@ export const MINORITY: ScriptedStory = {
           "另一个客户端写入“c”，三份副本让它得以提交。n5 发现多数派不再回应，已经退位。",
         ],
         claims: [all(copies("c", 3), confirmed("c")), never(leads(N5))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: 1,
         title: ["Heal the partition.", "把两边接回去。"],
         text: ["One side has “b”, the other “c”. Which will stay?", "一边有“b”，一边有“c”。哪个会留下？"],
         claims: [always(copies("b", 2)), always(copies("c", 3)), never(CONNECTED)],
-        show: "servers",
+        show: "stack",
         turn: { until: { is: "connected" }, hint: ["Click “Heal”.", "点击“恢复连通”。"], solve: { type: "heal" } },
       },
       {
@@ -124,17 +129,17 @@ export const MINORITY: ScriptedStory = {
           ),
           always(CONNECTED),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
-        when: { is: "copies", entry: "c", count: 5 },
+        when: all({ is: "applied", who: N1, entry: "c" }, { is: "applied", who: N5, entry: "c" }),
         title: ["No acknowledged write was lost.", "已确认的写入没有丢失。"],
         text: [
           "No client was told that “b” was written. That is what a quorum is for: two sides can never both commit.",
           "从来没有人被告知“b”已写入。这就是多数派的用处：两边不可能各自做出决定。",
         ],
         claims: [always(copies("b", 0)), never(confirmed("b"))],
-        show: "servers",
+        show: "stack",
       },
     ],
     cases: {

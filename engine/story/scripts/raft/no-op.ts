@@ -5,12 +5,14 @@ import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { commitIndex, confirmed, copies, down, hasLog, leads } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const READ_WAITS: Fact = { is: "call", does: "read", outcome: "pending" };
 const READS_X: Fact = { is: "call", does: "read", value: "x", outcome: "done" };
 
 export const NO_OP: ScriptedStory = {
   ...caseNamed("no-op"),
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["Why a new leader\nwrites a no-op", "新领导者为什么\n要写空条目"],
@@ -18,6 +20,7 @@ export const NO_OP: ScriptedStory = {
     topic: ["The no-op entry (§8 of the Raft paper)", "空条目（Raft 论文 §8）"],
     poster: 0.65,
     speed: 0.03,
+    staging: { indexes: ["commit"] },
     scenes: [
       {
         when: 0.26,
@@ -27,7 +30,7 @@ export const NO_OP: ScriptedStory = {
           "客户端已收到成功的回复。跟随者存有这个条目，却还不知道它已提交。",
         ],
         claims: [all(down(N1), confirmed("x"), copies("x", 3)), never(commitIndex(N2, 2))],
-        show: "servers",
+        show: "stack",
         pace: [{ to: down(N1), seconds: 5 }],
       },
       {
@@ -38,7 +41,7 @@ export const NO_OP: ScriptedStory = {
           "三台都存有“x”，但 n2 不能靠数副本来提交旧任期的条目。",
         ],
         claims: [always(all(leads(N2), copies("x", 3), commitIndex(N2, 1), hasLog(N2, [1, 1])))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: READ_WAITS,
@@ -48,7 +51,8 @@ export const NO_OP: ScriptedStory = {
           "若按 n2 现在的状态答复，就会漏掉“x”。在有客户端写入之前，它无法答复。",
         ],
         claims: [always(all(READ_WAITS, leads(N2), commitIndex(N2, 1)))],
-        show: "servers",
+        show: "stack",
+        still: 0.75,
         until: 0.85,
       },
       {
@@ -66,7 +70,7 @@ export const NO_OP: ScriptedStory = {
           "一次往返之后，这个条目被提交，“x”也随之提交。读取返回“x”。",
         ],
         claims: [all(hasLog(N2, [1, 1, 2]), commitIndex(N2, 3)), READS_X],
-        show: "servers",
+        show: "stack",
         pace: [{ to: commitIndex(N2, 3), seconds: 5 }],
         until: 0.73,
       },

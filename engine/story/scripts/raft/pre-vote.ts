@@ -5,11 +5,13 @@ import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { CONNECTED, isolated, leads, QUORUM, runs } from "../facts.ts";
+import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 
 export const PRE_VOTE: ScriptedStory = {
   ...caseNamed("rejoining-member"),
   endsAt: 1.7,
   id: "pre-vote",
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["A server rejoins,\nand disrupts.", "归来的服务器\n打断了领导者。"],
@@ -30,7 +32,9 @@ export const PRE_VOTE: ScriptedStory = {
           always({ is: "reaches", who: N1, count: 2 }),
           always(isolated(N3)),
         ],
-        show: "servers",
+        ...RING_ALONE,
+        still: 0.312, // one heartbeat is about to be lost
+        names: ["heartbeats"],
       },
       {
         when: { is: "asks", who: N3 },
@@ -45,7 +49,8 @@ export const PRE_VOTE: ScriptedStory = {
           always(isolated(N3)),
           never(leads(N3)),
         ],
-        show: "servers",
+        ...RING_ALONE,
+        still: 1.3,
       },
       {
         when: { is: "connected" },
@@ -55,7 +60,7 @@ export const PRE_VOTE: ScriptedStory = {
           "Raft 有一条硬规则：谁看到更高的任期，就采用这个任期，并变成跟随者。",
         ],
         claims: [{ is: "asks", who: N3, term: 7 }, { is: "follows", who: N1, term: 7 }, always(CONNECTED)],
-        show: "servers",
+        ...RING_ALONE,
         pace: [{ from: { is: "asks", who: N3, term: 7 }, to: { is: "follows", who: N1 }, seconds: 6 }],
       },
       {
@@ -66,7 +71,7 @@ export const PRE_VOTE: ScriptedStory = {
           "n1 没有任何问题。数据不会丢，但选举结束之前谁也写不了。",
         ],
         claims: [{ is: "leaderless" }, { is: "leads", who: N3, term: 7 }, always(runs(N1)), always(QUORUM)],
-        show: "servers",
+        ...RING_ALONE,
         pace: [{ to: { is: "leads", who: N3 }, seconds: 6 }],
       },
       {
@@ -92,7 +97,7 @@ export const PRE_VOTE: ScriptedStory = {
           always(isolated(N3)),
           always(any({ is: "asks", who: N3, term: 1 }, { is: "follows", who: N3, term: 1 })),
         ],
-        show: "servers",
+        ...RING_ALONE,
         pace: [{ from: { is: "asks", who: N3 }, to: 0.552, seconds: 2.5 }],
       },
       {
@@ -103,7 +108,9 @@ export const PRE_VOTE: ScriptedStory = {
           "一次心跳就让它知道谁是领导者。n1 一直是任期 1 的领导者。",
         ],
         claims: [{ is: "follows", who: N3, term: 1 }, always({ is: "leads", who: N1, term: 1 })],
-        show: "servers",
+        ...RING_ALONE,
+        still: 1.587, // the next heartbeat is on its way
+        names: ["heartbeats"],
         until: 1.65,
       },
     ],

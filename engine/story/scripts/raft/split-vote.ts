@@ -5,6 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { LEADERLESS, HAS_LEADER } from "../facts.ts";
+import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 
 export const SPLIT_VOTE: ScriptedStory = {
   ...caseNamed("all-at-once"),
@@ -12,6 +13,7 @@ export const SPLIT_VOTE: ScriptedStory = {
   steps: stepsOf([breakRule(0, "same-election-timeouts")]),
   branches: { kept: [] },
   id: "split-vote",
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["All ask for votes.\nNobody wins.", "都在拉票，\n谁也赢不了。"],
@@ -32,7 +34,8 @@ export const SPLIT_VOTE: ScriptedStory = {
           "Raft 的计时器本来是随机的。这里关掉了这条规则：五台服务器都等 150 毫秒。",
         ],
         claims: [always({ is: "timers", fromMs: 149, toMs: 150 }), always({ is: "roles", role: "follower", count: 5 })],
-        show: "servers",
+        ...RING_ALONE,
+        names: ["timeouts"],
       },
       {
         when: { is: "asks" },
@@ -45,7 +48,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           { is: "roles", role: "candidate", count: 5, term: 1 },
           { is: "votes", who: N3, count: 1 },
         ],
-        show: "servers",
+        ...RING_ALONE,
         still: 0.155, // the requests are on their way
         pace: [{ to: { is: "sent", kind: "vote-refused" }, seconds: 8 }],
       },
@@ -61,7 +64,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           never({ is: "sent", kind: "vote-granted" }),
           always(LEADERLESS),
         ],
-        show: "servers",
+        ...RING_ALONE,
         still: 0.1635, // the vote rejections have just been sent
         pace: [{ to: { is: "roles", role: "follower", count: 5 }, seconds: 3.5 }],
       },
@@ -78,7 +81,8 @@ export const SPLIT_VOTE: ScriptedStory = {
           always({ is: "reaches", who: N1, count: 5 }),
           always(LEADERLESS),
         ],
-        show: "servers",
+        ...RING_ALONE,
+        still: 0.845,
         until: 0.9,
       },
       {
@@ -96,7 +100,8 @@ export const SPLIT_VOTE: ScriptedStory = {
           "还是这五台服务器，还是这个网络。这一次，等待时间在 150 到 300 毫秒之间。",
         ],
         claims: [always({ is: "timers", fromMs: 150, toMs: 300 }), always({ is: "roles", role: "follower", count: 5 })],
-        show: "servers",
+        ...RING_ALONE,
+        names: ["timeouts"],
       },
       {
         when: { is: "asks", who: N5 },
@@ -110,7 +115,7 @@ export const SPLIT_VOTE: ScriptedStory = {
           { is: "leads", who: N5, term: 1 },
           never({ is: "roles", role: "candidate", count: 2 }),
         ],
-        show: "servers",
+        ...RING_ALONE,
         pace: [{ to: { is: "leads", who: N5 }, seconds: 9 }],
         until: 0.24,
       },

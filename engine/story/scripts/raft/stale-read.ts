@@ -5,6 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, isolated, leads } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const ACTIONS = [write(300, "old", N1), partition(400, [N1], [N2, N3]), write(800, "new", N2), read(900, N1)];
 
@@ -15,6 +16,7 @@ export const STALE_READ: ScriptedStory = {
   steps: stepsOf([breakRule(0, "read-without-quorum", { checkQuorum: false }), ...ACTIONS]),
   endsAt: 1.3,
   branches: { kept: stepsOf([...ACTIONS, read(1_100, N2, C2)]) },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["An old leader,\nan old value.", "旧的领导者，\n旧的值。"],
@@ -39,7 +41,7 @@ export const STALE_READ: ScriptedStory = {
           ),
           always(leads(N1)),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "reaches", who: N1, count: 1 },
@@ -49,7 +51,8 @@ export const STALE_READ: ScriptedStory = {
           "另外两台选出了 n2。没人能通知 n1，它还以为自己是领导者。",
         ],
         claims: [leads(N2), always(leads(N1)), always(isolated(N1))],
-        show: "servers",
+        show: "stack",
+        still: 0.665,
       },
       {
         when: 0.81,
@@ -62,7 +65,7 @@ export const STALE_READ: ScriptedStory = {
           all({ is: "copies", entry: "new", count: 2 }, { is: "call", does: "write", value: "new", outcome: "done" }),
           never({ is: "applied", who: N1, entry: "new" }),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "call", does: "read", outcome: "pending" },
@@ -79,7 +82,7 @@ export const STALE_READ: ScriptedStory = {
           ),
           always(leads(N1)),
         ],
-        show: "servers",
+        show: "stack",
         until: 1.02,
       },
       {
@@ -97,7 +100,9 @@ export const STALE_READ: ScriptedStory = {
           "回答之前，必须有多数派确认一次心跳。没人确认，客户端就得不到回答。这总比答错好。",
         ],
         claims: [always(leads(N1)), always(isolated(N1)), never({ is: "call", does: "read", outcome: "done" })],
-        show: "servers",
+        show: "stack",
+        still: 0.94,
+        names: ["heartbeats"],
       },
       {
         when: 1.1,
@@ -114,7 +119,7 @@ export const STALE_READ: ScriptedStory = {
           always(leads(N2)),
           never({ is: "call", does: "read", outcome: "done", value: "old" }),
         ],
-        show: "servers",
+        show: "stack",
         until: 1.24,
       },
     ],

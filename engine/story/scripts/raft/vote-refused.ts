@@ -5,6 +5,7 @@ import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { confirmed, copies, down, isolated, LEADERLESS, leads, runs } from "../facts.ts";
+import { IN_PICTURE } from "./parts.ts";
 
 const ACTIONS = [partition(290, [N1, N2], [N3]), write(300, "x", N1), crash(410, N1), heal(411)];
 
@@ -15,6 +16,7 @@ export const VOTE_REFUSED: ScriptedStory = {
   steps: stepsOf(ACTIONS),
   endsAt: 0.9,
   branches: { unchecked: stepsOf([breakRule(0, "vote-without-log-check"), ...ACTIONS]) },
+  ...IN_PICTURE,
   script: {
     category: "raft",
     title: ["A stale log\ncannot win.", "日志落后，\n就不能当选。"],
@@ -31,7 +33,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           "客户端写入 x 时，它正被隔离。n1 和 n2 存下了 x。三台中有两台就够了，于是客户端收到成功的回复。",
         ],
         claims: [all(copies("x", 2), confirmed("x")), always(isolated(N3))],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "down", who: N1 },
@@ -52,7 +54,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           always(runs(N3)),
           always(copies("x", 2)),
         ],
-        show: "servers",
+        show: "stack",
       },
       {
         when: { is: "asks", who: N3 },
@@ -62,7 +64,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           "n3 不知道自己错过了什么。它在请求里写明自己的日志止于哪个任期、哪个位置。",
         ],
         claims: [{ is: "sent", kind: "vote-request", from: N3, to: N2 }, always(LEADERLESS), always(copies("x", 2))],
-        show: "servers",
+        show: "stack",
         still: 0.579, // the request is on its way
         pace: [{ to: { is: "refuses-vote", who: N2, rule: "log-up-to-date" }, seconds: 9 }],
       },
@@ -78,7 +80,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           { is: "copies", entry: "x", count: 2, term: 1, index: 2 },
           never(leads(N3)),
         ],
-        show: "servers",
+        show: "stack",
         still: 0.595, // the refusal is on its way
         pace: [{ to: 0.605, seconds: 5 }],
       },
@@ -90,7 +92,7 @@ export const VOTE_REFUSED: ScriptedStory = {
           "存下 x 的是多数派，当选也要多数派。任意两个多数派至少有一台重合，而这一台不会投给缺少 x 的候选者。",
         ],
         claims: [all({ is: "leads", who: N2 }, { is: "copies", entry: "x", count: 3 }), never(leads(N3))],
-        show: "servers",
+        show: "stack",
         pace: [{ to: { is: "copies", entry: "x", count: 3 }, seconds: 10 }],
         until: 0.84,
       },
@@ -119,7 +121,8 @@ export const VOTE_REFUSED: ScriptedStory = {
           ),
           never(copies("x", 3)),
         ],
-        show: "servers",
+        show: "stack",
+        still: 0.604,
         pace: [{ to: { is: "leads", who: N3 }, seconds: 8 }],
         until: 0.66,
       },

@@ -5,6 +5,7 @@ import { HEAD } from "../picture/heights.ts";
 import { type Counts, type Layout, layoutOf, type Room } from "../picture/layout.ts";
 import { laneAt } from "../picture/routes.ts";
 import type { SceneOptions } from "../picture/scene-content.ts";
+import { ROW } from "./lesson.ts";
 
 /** At this scale, the smallest text still has 11.7 px. */
 const SCALE_MIN = 0.9;
@@ -62,14 +63,17 @@ export function withoutStore({ chain, hops, ...options }: SceneOptions): SceneOp
 
 /** The least heights of a terminal and of a table of keys, and the gap above the keys' heading. */
 const CONSOLE = { terminal: 88, keys: 96, gap: 2 };
+/** A table of more rows asks for more than the usual three rows of notes, and needs that here too. */
+const keysLeastOf = ({ keyFooter = 0 }: Counts): number => CONSOLE.keys + Math.max(0, keyFooter - 3 * ROW);
 
 /** The usual layout with its terminal and its keys grown over the lanes, which are not drawn. */
 export function consoleLayout(room: Room, counts: Counts): Layout {
   const usual = layoutOf(room, counts);
+  const keysLeast = keysLeastOf(counts);
   const sized = (boxes: readonly Box[], y: number, height: number): Box[] =>
     boxes.map((box) => ({ ...box, y, height }));
   if (usual.isSide) {
-    const height = Math.max(CONSOLE.keys, room.height - HEAD - 1);
+    const height = Math.max(keysLeast, room.height - HEAD - 1);
     return {
       ...usual,
       height: HEAD + height,
@@ -78,9 +82,9 @@ export function consoleLayout(room: Room, counts: Counts): Layout {
     };
   }
   const heading = usual.heads.store.height + CONSOLE.gap;
-  const spare = Math.max(0, room.height - 1 - HEAD - heading - CONSOLE.terminal - CONSOLE.keys);
+  const spare = Math.max(0, room.height - 1 - HEAD - heading - CONSOLE.terminal - keysLeast);
   const terminal = CONSOLE.terminal + 0.6 * spare;
-  const keys = CONSOLE.keys + 0.4 * spare;
+  const keys = keysLeast + 0.4 * spare;
   const keyY = HEAD + terminal + heading;
   return {
     ...usual,

@@ -3,33 +3,21 @@ import { type KeyView, type LeaseView, watchCovers } from "../../../../../engine
 import { leaseModel } from "../etcd/keys.ts";
 import { latestLeader, storeOf } from "../etcd/member-store.ts";
 import { leaseBar } from "../picture/faces/lease.ts";
-import type { Box } from "../picture/geometry.ts";
 import { leaseContent } from "../picture/key-content.ts";
-import { blend, type Face, type Mark, type Paint, plate, VACANT_EDGE } from "../picture/marks.ts";
+import { blend, type Face, type Mark, plate, VACANT_EDGE } from "../picture/marks.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
-import { badge, type Piece, placeIn, row, sign, words } from "../picture/pieces.ts";
-import { boxAt } from "../picture/routes.ts";
+import { badge, placeIn, row, sign } from "../picture/pieces.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
 import type { Wordings } from "../picture/text-fit.ts";
+import { historyMarks, NUMBERS } from "./key-numbers.ts";
 import { changesIn, type Lesson, renewalOf } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
+import { FIRST_REVISION, type Grid, gridOf } from "./revision-grid.ts";
 
-/** An empty store has revision 1. */
-const FIRST_REVISION = 2;
 /** One row has the revisions. The others have three keys and a watch, or one key and its latest lease. */
 const ROWS = 5;
-const PADDING = 6;
-const LARGE_FROM = { width: 480, height: 130 };
+const NAME_WIDTH = 70;
 const PREFIX_WASH = blend("asking-wash", "70%", "raised");
-
-interface Grid {
-  readonly scene: SceneContent;
-  readonly rowAt: (place: number) => Box;
-  /** The part of a row from one revision up to another. */
-  readonly cellAt: (place: number, from: number, to?: number) => Box;
-  readonly say: (wordings: Wordings, room: number, paint: Paint, isStrong?: boolean) => Piece;
-  readonly nameWidth: number;
-}
 
 export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
   const { model, view, language } = scene;
@@ -38,14 +26,22 @@ export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
   // The columns are those of the whole run, so that none moves while it plays.
   const last = Math.max(FIRST_REVISION + 1, lesson.replay.store?.changes.at(-1)?.revision ?? 0);
   const revisions = Array.from({ length: last - FIRST_REVISION + 1 }, (_, i) => FIRST_REVISION + i);
-  const grid = gridOf(scene, revisions.length);
+  const hasNumbers = lesson.staging.detail === "key-numbers";
+  const [rows, names] = hasNumbers ? [NUMBERS.rows, NUMBERS.nameWidth] : [ROWS, NAME_WIDTH];
+  const grid = gridOf(scene, revisions.length, rows, names);
+  // The first key's numbers stand under it.
+  const placeOf = (i: number): number => i + 1 + (hasNumbers && i > 0 ? NUMBERS.count : 0);
   const { rowAt, cellAt, say, nameWidth } = grid;
   const [watch] = changesIn(lesson).flatMap(({ watches }) => watches?.changed ?? []);
   const sorted = [...keys.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   const attached = sorted[0]?.changes.findLast((change) => change.lease !== null)?.lease;
   const lease = leases.get(attached ?? "") ?? [...leases.values()][0];
+  const deleted = hasNumbers ? messages.tombstone : PICTURE_MESSAGES[language.lang].deleted;
   const newest = view.etcd?.revision ?? revision;
-  const missing = { ...cellAt(1, revision + 1, newest), height: Math.max(1, sorted.length) * rowAt(1).height - 2 };
+  const missing = {
+    ...cellAt(1, revision + 1, newest),
+    height: placeOf(Math.max(0, sorted.length - 1)) * rowAt(1).height - 2,
+  };
   const watched = sorted.flatMap(({ id }, i) => (watch && watchCovers(watch.target, id) ? i + 1 : []));
   return {
     part: ["table", model.store.member ?? ""],
@@ -58,7 +54,8 @@ export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
       ...revisions.flatMap((one) =>
         placeIn(say([String(one)], Infinity, one <= revision ? "ink" : "ink-3", one <= revision), cellAt(0, one)),
       ),
-      ...sorted.flatMap((key, i) => keyMarks(grid, key, i + 1)),
+      ...(hasNumbers ? historyMarks(grid, sorted[0]) : []),
+      ...sorted.flatMap((key, i) => keyMarks(grid, key, placeOf(i), deleted)),
       ...(newest > revision
         ? [
             plate(missing, { radius: 6, fill: "raised", edge: VACANT_EDGE }),
@@ -70,41 +67,13 @@ export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
   };
 }
 
-function gridOf(scene: SceneContent, columns: number): Grid {
-  const { ruler, layout } = scene;
-  const box = boxAt(layout.keys, 0);
-  const isLarge = box.width >= LARGE_FROM.width && box.height >= LARGE_FROM.height;
-  const side = isLarge ? 2 * PADDING : PADDING;
-  const width = box.width - 2 * side;
-  const height = Math.min(44, (box.height - 2 * PADDING) / ROWS);
-  const nameWidth = isLarge ? 124 : 70;
-  const pitch = (width - nameWidth) / columns;
-  const rim = height / 10;
-  const rowAt: Grid["rowAt"] = (place) => ({ x: box.x + side, y: box.y + PADDING + place * height, width, height });
-  return {
-    scene,
-    nameWidth,
-    rowAt,
-    cellAt: (place, from, to = from) => ({
-      x: box.x + side + nameWidth + (from - FIRST_REVISION) * pitch,
-      y: rowAt(place).y + rim,
-      width: (to - from + 1) * pitch - 3,
-      height: height - 2 * rim,
-    }),
-    say(wordings, room, paint, isStrong) {
-      const type = { size: isLarge ? 15 : 13, weight: isStrong ? 650 : 400 } as const;
-      return words(ruler, ruler.fit(wordings, type, room), type, paint, { room });
-    },
-  };
-}
-
 /** Each value is a bar, from the revision that wrote it to the last one in which the key had it. */
-function keyMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, { id, changes }: KeyView, place: number): Mark[] {
+function keyMarks(grid: Grid, { id, changes }: KeyView, place: number, deleted: Wordings): Mark[] {
+  const { scene, rowAt, cellAt, say, nameWidth } = grid;
   const bars = changes.flatMap(({ type, revision, value, lease }, i) => {
     const next = changes[i + 1];
     const cell = cellAt(place, revision);
-    if (type === "delete")
-      return placeIn(say(PICTURE_MESSAGES[scene.language.lang].deleted, cell.width + 4, "danger-ink", true), cell);
+    if (type === "delete") return placeIn(say(deleted, cell.width + 4, "danger-ink", true), cell);
     const bar = cellAt(
       place,
       revision,

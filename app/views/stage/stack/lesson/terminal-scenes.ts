@@ -18,11 +18,16 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const lesson = lessonOf(moment, cause);
   const store = present(view.etcd, "a store");
   const [last] = byLastCommand(store);
-  const hasTable = lesson.staging.detail === "revision-table";
+  const hasTable = lesson.staging.detail === "revision-table" || lesson.staging.detail === "key-numbers";
   const counts = { ...terminalCounts(view.memberIds.length), ...lessonFooters(lesson, room.width) };
   const parts = { view, model, language, ruler };
-  const isLow = moment.scene !== undefined && isCramped({ ...room, height: moment.lowest ?? room.height }, counts);
-  if (isLow && moment.scene?.focus === "logs") {
+  const lowest = { ...room, height: moment.lowest ?? room.height };
+  // Stacked above and below the lanes, a high table and its terminal would leave each other too little room.
+  const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layoutOf(lowest, counts).isSide;
+  const isLow = moment.scene !== undefined && (isCrowded || isCramped(lowest, counts));
+  // That lesson dims Raft in all of its own scenes, so any other one tells of a reader's fault.
+  const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
+  if (isLow && isAboutLogs) {
     const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts) }, withoutStore(cause.options));
     return { scene: withRaft(lanes, { clients: null, store: null }, []), incident };
   }

@@ -53,6 +53,8 @@ export interface CellContent extends EntryWords {
   readonly namesTerm: boolean;
   /** A write that may yet be lost is dashed. */
   readonly isSolid: boolean;
+  /** It has its term's colour even while it is dashed, as in the Raft paper. */
+  readonly isTinted?: boolean;
   /** The real system has no such entry. */
   readonly isDimmed?: boolean;
   /** A tick for a transaction that changed a key, and a cross for any entry that changed nothing. */
@@ -124,7 +126,7 @@ export interface StoreContent {
 }
 
 export interface TokenWords {
-  readonly look: "cause" | "answer" | "expiry" | "vote" | "pre-vote" | "refusal";
+  readonly look: "cause" | "answer" | "expiry" | "vote" | "pre-vote" | "refusal" | "heartbeat";
   readonly glyph: GlyphName | null;
   readonly text: string;
 }

@@ -1,10 +1,10 @@
 /** A client's card: its latest request, and what the client knows of it. */
-import { clientName, type ClientView, type ProcessId } from "../../../../../engine/index.ts";
+import { clientName, type ClientView, type ProcessId, type RegisterCall } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { legsOf } from "../hops.ts";
 import type { Box } from "../picture/geometry.ts";
-import { CARD_EDGE, type Figure, plate } from "../picture/marks.ts";
+import { CARD_EDGE, type Figure, type Mark, plate } from "../picture/marks.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import type { Moment } from "../picture/moment.ts";
 import { column, placeIn, words } from "../picture/pieces.ts";
@@ -21,6 +21,9 @@ export interface ClientFace extends Figure {
 const REQUEST: Type = { size: 15, weight: 700 };
 const STATUS: Type = { size: 13 };
 
+export const cardPlate = (box: Box): Mark =>
+  plate(box, { radius: 12, fill: "raised", edge: CARD_EDGE, shadow: "resting" });
+
 export function clientFace({ view, ruler, language: { lang } }: Moment, client: ClientView, box: Box): ClientFace {
   const messages = REGISTER_MESSAGES[lang];
   const name = clientName(client.id);
@@ -30,7 +33,7 @@ export function clientFace({ view, ruler, language: { lang } }: Moment, client: 
     call === undefined
       ? [messages.client(name)]
       : [`${name}: ${request}`, `${name}: ${call.does === "read" ? request : call.value}`];
-  const status = statusOf(view, client, lang);
+  const status = statusOf(view, client, call, lang);
   const hasFailed = call?.outcome === "refused" || call?.outcome === "unknown" || client.liveness !== "running";
   const room = box.width - 8;
   const title = ruler.fit(titles, REQUEST, room);
@@ -44,13 +47,13 @@ export function clientFace({ view, ruler, language: { lang } }: Moment, client: 
     label: `${messages.client(name)}: ${call ? `${request}, ` : ""}${status[0]}`,
     part: ["card", name],
     box,
-    marks: [plate(box, { radius: 12, fill: "raised", edge: CARD_EDGE, shadow: "resting" }), ...placeIn(lines, box)],
+    marks: [cardPlate(box), ...placeIn(lines, box)],
   };
 }
 
-function statusOf(view: Mirror, { requests, step, liveness }: ClientView, lang: Lang): Wordings {
+export function statusOf(view: Mirror, client: ClientView, call: RegisterCall | undefined, lang: Lang): Wordings {
+  const { requests, step, liveness } = client;
   const messages = REGISTER_MESSAGES[lang];
-  const call = requests.at(-1);
   if (liveness !== "running") return liveness === "paused" ? PICTURE_MESSAGES[lang].paused : messages.crashed;
   if (call === undefined) return messages.idle;
   const { outcome, does, value, member, why } = call;

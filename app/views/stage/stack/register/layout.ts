@@ -22,18 +22,20 @@ export interface RegisterLayout extends Layout {
   /** The line above the rows, or on a phone under them. It names the leader's indexes. */
   readonly rowsHead: Box;
   readonly votes: Box;
+  /** The members' notes stay to the left of this. */
+  readonly ringEnd: number;
 }
 
-const CARD_HEIGHT = 46;
+export const CARD_HEIGHT = 46;
 const CARD = { widthMax: 236, gap: 6 };
-const LINE = 24;
-const TOP = 4;
+export const LINE = 24;
+export const TOP = 4;
 /** A cell has two lines: its term and its value. */
-const PITCH = { least: 34, snug: 46, most: 92 };
-const CELL = { pitch: 51, phonePitch: 48, exercisePitch: 34, widthMax: 92, gap: 4, margins: 10 };
+export const PITCH = { least: 34, snug: 46, most: 92 };
+export const CELL = { pitch: 51, phonePitch: 48, exercisePitch: 34, widthMax: 92, gap: 4, margins: 10 };
 /** From this width, the leader's indexes have their full names, and the tally has two columns. */
 const WIDE_FROM = 560;
-const TAIL = { wide: 120, narrow: 80, phone: 34 };
+export const TAIL = { wide: 120, narrow: 80, phone: 34 };
 const VOTES = { wide: 92, narrow: 120, phone: 150, exercise: 190 };
 export const ROW_NAME = 38;
 const RING = { share: 0.335, widthMin: 250, gap: 16, heightMin: 250, heightOfThree: 230, heightEach: 33 };
@@ -83,11 +85,13 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
     { x: 0, y: ringTop, width: ringWidth, height: ringBottom - ringTop },
     members,
   );
+  const logX = x + ROW_NAME + labelWidth;
+  const tail = TAIL[sizeAt(width - x)];
+  const columns = columnsIn(width - tail - logX, CELL.pitch, counts);
   return {
     ...rowsOf(
-      { width, y, pitch, logX: x + ROW_NAME + labelWidth, tail: TAIL[sizeAt(width - x)], cellPitch: CELL.pitch },
+      { width, y, pitch, logX, tail, columns },
       discs.map((disc) => ({ disc, x })),
-      counts,
     ),
     ...headsAt(width, bottom),
     height: Math.floor(bottom + LINE),
@@ -99,6 +103,7 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
     lines: ring,
     rowsHead: { x, y: y - LINE - 1, width: width - x, height: LINE },
     votes: { x: beside, y: TOP, width: width - beside, height: votesHeight },
+    ringEnd: beside - 2,
   };
 }
 
@@ -118,8 +123,9 @@ function stairsLayout({ width, height }: Room, counts: RegisterCounts): Register
     disc: { x: inset + i * step + radius, y: y + i * pitch + laneHeightAt(pitch) / 2 },
   }));
   const logX = inset + (members - 1) * step + 2 * radius + term + labelWidth;
+  const columns = columnsIn(width - TAIL.phone - logX, CELL.phonePitch, counts);
   return {
-    ...rowsOf({ width, y, pitch, logX, tail: TAIL.phone, cellPitch: CELL.phonePitch }, starts, counts),
+    ...rowsOf({ width, y, pitch, logX, tail: TAIL.phone, columns }, starts),
     ...headsAt(width, bottom + 2 * LINE - 8),
     height: Math.floor(bottom + under),
     isPhone: true,
@@ -129,6 +135,7 @@ function stairsLayout({ width, height }: Room, counts: RegisterCounts): Register
     slotKind: "coin",
     rowsHead: { x: 0, y: bottom + LINE - 8, width, height: LINE },
     votes: { x: 0, y: above > 0 ? TOP : bottom + 4 * LINE, width, height: votesHeight },
+    ringEnd: 0,
   };
 }
 
@@ -141,17 +148,12 @@ interface RowMeasures {
   readonly logX: number;
   /** The width of the leader's indexes. */
   readonly tail: number;
-  readonly cellPitch: number;
+  readonly columns: number;
 }
 
-/** @param starts each member's disc, and the left edge of its row */
-function rowsOf(
-  { width, y: top, pitch, logX, tail, cellPitch }: RowMeasures,
-  starts: readonly { readonly disc: Point; readonly x: number }[],
-  { entries = Infinity, valueWidth = 0, isExercise }: RegisterCounts,
-): Pick<Layout, "lanes" | "laneHeight" | "log"> {
-  const height = laneHeightAt(pitch);
-  const space = width - tail - logX;
+/** @param space the width that the cells share */
+function columnsIn(space: number, cellPitch: number, counts: RegisterCounts): number {
+  const { entries = Infinity, valueWidth = 0, isExercise } = counts;
   const usual = clamp(
     Math.floor(space / cellPitch),
     1,
@@ -160,8 +162,17 @@ function rowsOf(
   const wide = Math.floor(space / (valueWidth + CELL.margins));
   // A spare column holds a count of copies. A phone has so few columns that it would rather scroll than cut a value.
   const fitting = clamp(Math.max(wide, usual <= COLUMNS.phone ? 2 : entries + 1), 1, usual);
-  const columns = Math.max(fitting, isExercise ? Math.min(entries + 1, Math.floor(space / CELL.exercisePitch)) : 0);
-  const cell = { width: space / columns - CELL.gap, height: clamp(height - 4, 32, 56) };
+  return Math.max(fitting, isExercise ? Math.min(entries + 1, Math.floor(space / CELL.exercisePitch)) : 0);
+}
+
+/** @param starts each member's disc, and the left edge of its row */
+export function rowsOf(
+  { width, y: top, pitch, logX, tail, columns }: RowMeasures,
+  starts: readonly { readonly disc: Point; readonly x: number }[],
+): Pick<Layout, "lanes" | "laneHeight" | "log"> {
+  const height = laneHeightAt(pitch);
+  const space = width - tail - logX;
+  const cell = { width: space / columns - CELL.gap, height: Math.min(height, clamp(height - 4, 32, 56)) };
   const lanes = starts.map(({ disc, x }, i): LaneLayout => {
     const y = top + i * pitch;
     return {
@@ -180,7 +191,7 @@ function rowsOf(
 }
 
 /** The register has no store, and only the heading under its rows. */
-function headsAt(
+export function headsAt(
   width: number,
   y: number,
 ): Pick<Layout, "width" | "isSide" | "heads" | "keys" | "keyGap" | "footer" | "keyFooter" | "gutter"> {
@@ -189,7 +200,7 @@ function headsAt(
   return { width, isSide: true, heads, keys: [none], keyGap: 0, footer: 0, keyFooter: 0, gutter: STAIRS.gutter };
 }
 
-function cardsIn(room: number, { clients }: RegisterCounts): Box[] {
+export function cardsIn(room: number, { clients }: Pick<RegisterCounts, "clients">): Box[] {
   const count = Math.max(1, clients);
   const pitch = Math.min(CARD.widthMax, (room + CARD.gap) / count);
   const x = (room + CARD.gap - count * pitch) / 2;

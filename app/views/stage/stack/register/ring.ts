@@ -19,20 +19,27 @@ interface Ring extends OwnLines {
   readonly radius: number;
 }
 
-const RADIUS = { least: 17, most: 44 };
+export interface RingShape {
+  readonly radiusLeast: number;
+  readonly radiusMost: number;
+  /** The ring may be an ellipse, at most this many times as wide as it is high. */
+  readonly widening: number;
+}
+
+const USUAL: RingShape = { radiusLeast: 17, radiusMost: 44, widening: 1.3 };
 /** A disc's radius is at most this part of the distance to its neighbour. */
 const RADIUS_SHARE = 0.26;
 /** The room around the ring for a disc's term and its note. */
 const RIM = { side: 10, above: 22, below: 30 };
-/** The ring may be an ellipse, of at most this ratio. */
-const STRETCH_MAX = 1.3;
+/** The ring may be this many times as high as it is wide. */
+const HEIGHTENING = 1.3;
 /** A wire enters the ring at its top, and turns at one of these depths, as parts of the ring's height. */
 const WIRE_TURNS = Array.from({ length: 16 }, (_, i) => i / 25);
 /** At this distance from every link, a wire is seen to be a line of its own. */
 const WIRE_APART = 14;
 
 /** The top of the ring is a gap between two members, through which the clients' wires enter. */
-export function ringIn(box: Box, members: number): Ring {
+export function ringIn(box: Box, members: number, shape = USUAL): Ring {
   const angles = Array.from({ length: members }, (_, i) => (2 * Math.PI * (i - 0.5)) / members);
   const units = angles.map((angle) => ({ x: Math.sin(angle), y: -Math.cos(angle) }));
   const extentOf = (axis: keyof Point): { middle: number; length: number } => {
@@ -53,12 +60,12 @@ export function ringIn(box: Box, members: number): Ring {
   const share = 2 * RADIUS_SHARE * Math.sin(Math.PI / Math.max(5, members));
   const radius = clamp(
     share * Math.min(inner.width / (across.length + 2 * share), inner.height / (down.length + 2 * share)),
-    RADIUS.least,
-    RADIUS.most,
+    shape.radiusLeast,
+    shape.radiusMost,
   );
   const wide = (inner.width - 2 * radius) / across.length;
   const high = (inner.height - 2 * radius) / down.length;
-  const reach = { x: Math.min(wide, STRETCH_MAX * high), y: Math.min(high, STRETCH_MAX * wide) };
+  const reach = { x: Math.min(wide, shape.widening * high), y: Math.min(high, HEIGHTENING * wide) };
   const centre = { x: centreOf(inner).x, y: centreOf(inner).y - down.middle * reach.y };
   const discs = units.map(({ x, y }) => ({ x: centre.x + x * reach.x, y: centre.y + y * reach.y }));
   const discAt = (lane: number): Point => present(discs[lane], "a member has a disc");

@@ -6,12 +6,12 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { logRows } from "../../log/rows.ts";
 import { logSummary } from "../../log/summary.ts";
 import type { LogFace } from "../picture/faces/log.ts";
-import { type Box, centreOf } from "../picture/geometry.ts";
 import type { Mark } from "../picture/marks.ts";
-import { column, type Piece, place, placeIn, row, words } from "../picture/pieces.ts";
+import { column, placeIn, row, words } from "../picture/pieces.ts";
 import { laneAt } from "../picture/routes.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
-import type { Type } from "../picture/text-fit.ts";
+import type { Type, Wordings } from "../picture/text-fit.ts";
+import { BOTH_INDEXES, type FollowerIndex, indexKey, indexSigns, type IndexValue, inFields } from "./index-marks.ts";
 import { type RegisterLayout, ROW_NAME, sizeAt } from "./layout.ts";
 import { REGISTER_MESSAGES } from "./messages.ts";
 
@@ -20,21 +20,22 @@ export const LABEL: Type = { size: 13, weight: 500 };
 const BOLD: Type = { size: 15, weight: 700 };
 /** In less room, a remark would break inside a word. */
 const REMARK_ROOM_MIN = 84;
-/** Each index ends this far before the end of its row. */
-const FIELD_ENDS = { wide: [84, 10], narrow: [44, 8] };
-const FIELD_NAMES = { wide: ["matchIndex", "nextIndex"], narrow: ["match", "next"] };
+const TWO_LINES_FROM = 46;
 
-function fieldMarks(layout: RegisterLayout, pieces: readonly Piece[], box: Box): Mark[] {
-  return FIELD_ENDS[sizeAt(layout.rowsHead.width)].flatMap((end, i) =>
-    place(pieces[i], { x: layout.width - end, y: centreOf(box).y }, "end"),
-  );
+export interface RowOptions {
+  readonly labels: Labels;
+  readonly indexes: readonly FollowerIndex[];
+  /** What a lesson says of a row instead of its usual remark. */
+  readonly remarks?: ReadonlyMap<ProcessId, Wordings>;
+  /** The last index that a lesson marks in a row. The remark stands after it. */
+  readonly reach?: (id: ProcessId) => number;
 }
 
 export function withRows(
   scene: SceneContent,
   layout: RegisterLayout,
   faces: readonly LogFace[],
-  labels: Labels,
+  { labels, indexes, remarks, reach }: RowOptions,
 ): LogFace[] {
   const { view, language, ruler, first, logs } = scene;
   const rows = logRows(view, language, first);
@@ -43,13 +44,21 @@ export function withRows(
     const { fields, note = standingOf(scene, face.id) } = present(rows[lane], "a row");
     const { filled } = present(logs[lane], "a log");
     const countEnd = face.count ? face.count.box.x + face.count.box.width : 0;
-    const x = Math.max(countEnd, layout.log.x + filled * layout.log.pitch + 6);
+    const taken = Math.max(filled, (reach?.(face.id) ?? 0) - first + 1);
+    const x = Math.max(countEnd, layout.log.x + taken * layout.log.pitch + 6);
     // A copy on its way is seen to travel.
-    const isSaid = isReceiving(view, face.id);
-    const room = tail.x - x;
-    const hasRemark = !isSaid && room >= REMARK_ROOM_MIN && ruler.wrap(note, SMALL, room).length <= 2;
-    const known = countEnd > tail.x ? [] : fields.filter(({ text }) => text !== "–");
-    const indexes = known.map(({ text }) => words(ruler, text, SMALL, "ink"));
+    const wordings = remarks?.get(face.id) ?? (isReceiving(view, face.id) ? [] : [note]);
+    const values = indexes.flatMap((name): IndexValue[] => {
+      const index = Number(fields[BOTH_INDEXES.indexOf(name)]?.text);
+      return Number.isNaN(index) ? [] : [[name, index]];
+    });
+    const hasNumbers = tail.width > 0 && countEnd <= tail.x;
+    const numbers = hasNumbers ? values.map(([, index]) => words(ruler, String(index), SMALL, "ink")) : [];
+    const room = tail.x - x + (remarks && values.length === 0 ? tail.width : 0);
+    // The sign of an index needs the lower edge of a low row.
+    const lines = values.length > 0 && box.height < TWO_LINES_FROM ? 1 : 2;
+    const fits = (text: string): boolean => room >= REMARK_ROOM_MIN && ruler.wrap(text, SMALL, room).length <= lines;
+    const remark = wordings.find(fits) ?? "";
     const marks = [
       ...placeIn(layout.lines && words(ruler, face.id, BOLD, "ink"), { ...box, width: ROW_NAME }),
       ...placeIn(
@@ -58,15 +67,15 @@ export function withRows(
         "start",
       ),
       ...(filled > 0 ? face.marks : []),
-      ...placeIn(hasRemark && words(ruler, note, SMALL, "ink-2", { room, lines: 2 }), { ...box, x }, "start"),
-      ...(layout.lines ? fieldMarks(layout, indexes, tail) : placeIn(column(0, ...indexes), tail)),
+      ...placeIn(words(ruler, remark, SMALL, "ink-2", { room, lines: 2 }), { ...box, x }, "start"),
+      ...(layout.lines ? inFields(layout, numbers, tail) : placeIn(column(0, ...numbers), tail)),
     ];
-    const named = known.map(({ text }, i) => `${FIELD_NAMES.wide[i]} ${text}`);
     return {
       ...face,
       marks,
-      label: [face.label, ...named].join(", "),
+      label: [face.label, ...values.map(([name, index]) => `${name}Index ${index}`)].join(", "),
       summary: logSummary(view, face.id, language.lang),
+      pointers: { marks: indexSigns(scene, lane, values) },
     };
   });
 }
@@ -90,15 +99,17 @@ const isReceiving = ({ flights }: Mirror, id: ProcessId): boolean =>
 
 /** The indexes are the leader's, so without one they have no headings. */
 export function rowsHeadMarks(
-  { view, language: { lang }, ruler }: SceneContent,
+  scene: SceneContent,
   layout: RegisterLayout,
+  indexes: readonly FollowerIndex[],
 ): readonly Mark[] {
+  const { view, language, ruler } = scene;
   const { rowsHead } = layout;
   const leader = leaderId(view);
-  if (leader === null || view.memberIds.length < 2) return [];
-  const text = (said: string): Piece => words(ruler, said, SMALL, "ink-2");
-  const owner = words(ruler, REGISTER_MESSAGES[lang].keptBy(leader), { ...SMALL, weight: 700 }, "leading-ink");
-  if (!layout.lines) return placeIn(row(5, owner, text(REGISTER_MESSAGES[lang].stackedIndexes)), rowsHead, "end");
-  const pieces = FIELD_NAMES[sizeAt(layout.rowsHead.width)].map((name, i) => row(5, i === 0 && owner, text(name)));
-  return fieldMarks(layout, pieces, rowsHead);
+  if (leader === null || view.memberIds.length < 2 || indexes.length === 0) return [];
+  const owner = words(ruler, REGISTER_MESSAGES[language.lang].keptBy(leader), { ...SMALL, weight: 700 }, "leading-ink");
+  const hasColumns = layout.lines !== undefined && laneAt(layout, 0).tail.width > 0;
+  const isWhole = !hasColumns || indexes.length === 1 || sizeAt(rowsHead.width) === "wide";
+  const keys = indexes.map((name, i) => row(5, i === 0 && owner, indexKey(scene, name, isWhole)));
+  return inFields(layout, hasColumns ? keys : [row(10, ...keys)], rowsHead);
 }

@@ -10,25 +10,28 @@ import { wireContents } from "../picture/link-content.ts";
 import type { Mark } from "../picture/marks.ts";
 import type { Moment } from "../picture/moment.ts";
 import { boxAt } from "../picture/routes.ts";
-import { raftContent, type SceneOptions } from "../picture/scene-content.ts";
+import { raftContent, type SceneContent, type SceneOptions } from "../picture/scene-content.ts";
 import { type Faces, type RaftFaces, type Scene, withRaft } from "../picture/scene.ts";
-import type { Ruler } from "../picture/text-fit.ts";
+import type { Ruler, Type } from "../picture/text-fit.ts";
 import { type ClientFace, clientFace } from "./client-face.ts";
+import { BOTH_INDEXES } from "./index-marks.ts";
 import type { RegisterCounts, RegisterLayout } from "./layout.ts";
+import type { TallyFace } from "./lesson/tally.ts";
 import { REGISTER_MESSAGES } from "./messages.ts";
 import { labelled, sideMarks, withoutCrossings, withRingNotes } from "./ring-faces.ts";
-import { LABEL, rowsHeadMarks, withRows } from "./row-faces.ts";
+import { LABEL, type RowOptions, rowsHeadMarks, withRows } from "./row-faces.ts";
 import { slowLinksFace } from "./slow-links.ts";
 import { VALUE_SHOWN } from "./step-text.ts";
 
 /** A longer log has no room to spare for long values. */
 const VALUES_MEASURED = 12;
+const VALUE: Type = { size: 13, weight: 700 };
 /** A narrower cell has no room for “term” or “no-op”. */
 const WORD_FROM = 44;
 
 export interface RegisterScene extends Scene {
   readonly layout: RegisterLayout;
-  readonly faces: Faces & { readonly callers: readonly ClientFace[] };
+  readonly faces: Faces & { readonly callers: readonly ClientFace[]; readonly tally?: TallyFace | null };
 }
 
 export function registerCounts(
@@ -37,20 +40,26 @@ export function registerCounts(
   labels: Labels = [],
 ): RegisterCounts {
   const values = [...logs.values()].flatMap(({ cells }) => cells.slice(-VALUES_MEASURED));
-  const widths = values.flatMap(({ kind, label }) =>
-    kind === "config" ? [] : ruler.roomFor(shorten(label, VALUE_SHOWN), { size: 13, weight: 700 }),
-  );
   return {
     members: memberIds.length,
     clients: clientIds.length,
     entries: Math.max(0, ...Array.from(members.values(), ({ lastIndex }) => lastIndex)),
-    valueWidth: Math.max(0, ...widths),
-    labelWidth: Math.max(
-      0,
-      ...memberIds.map((id) => labelOf(labels, id)).map((label) => (label ? ruler.roomFor(label, LABEL) + 8 : 0)),
+    valueWidth: valueWidthOf(
+      values.flatMap(({ kind, label }) => (kind === "config" ? [] : label)),
+      ruler,
+    ),
+    labelWidth: labelWidthOf(
+      memberIds.map((id) => labelOf(labels, id)),
+      ruler,
     ),
   };
 }
+
+export const valueWidthOf = (values: readonly string[], ruler: Ruler): number =>
+  values.reduce((most, value) => Math.max(most, ruler.roomFor(shorten(value, VALUE_SHOWN), VALUE)), 0);
+
+export const labelWidthOf = (labels: Labels, ruler: Ruler): number =>
+  Math.max(0, ...labels.map((label) => (label ? ruler.roomFor(label, LABEL) + 8 : 0)));
 
 export function registerSceneOf(
   moment: Moment & Pick<RegisterScene, "layout">,
@@ -60,32 +69,40 @@ export function registerSceneOf(
   const { view, layout } = moment;
   const clients = view.clientIds.flatMap((id) => view.clients.get(id) ?? []);
   const callers = clients.map((client, i) => clientFace(moment, client, boxAt(layout.cards, i)));
-  const places = new Map(callers.map(({ id, box }) => [id, box]));
-  const idle = clients.flatMap(({ id, step }) => (step === "idle" ? id : []));
-  const whole = raftContent(moment, options);
+  const whole = withCallers(raftContent(moment, options), callers);
   const content = {
     ...whole,
     members: whole.members.map((member) => withLabel(member, labelOf(labels, member.id))),
     logs: labels.length > 0 ? whole.logs.map((log) => asExercise(log, moment)) : whole.logs,
     links: withoutCrossings(whole, options.pointed),
-    places,
-    wires: wireContents(view, places, layout, idle),
   };
-  const adapt = (raft: RaftFaces): RaftFaces => {
-    const own = {
-      ...raft,
-      lanes: { marks: layout.lines ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
-      origins: { marks: rowsHeadMarks(content, layout) },
-      members: layout.lines ? withRingNotes(content, raft, layout.votes.x - 2, labels) : raft.members,
-      logs: withRows(content, layout, raft.logs, labels),
-    };
-    return { ...own, signs: { marks: [...slowLinksFace(content, own).marks, ...raft.signs.marks] } };
-  };
-  const scene = withRaft(content, { clients: null, store: null }, [...places.values(), layout.votes], adapt);
+  const adapt = (raft: RaftFaces): RaftFaces => asRing(content, layout, raft, { labels, indexes: BOTH_INDEXES });
+  const solids = [...content.places.values(), layout.votes];
+  const scene = withRaft(content, { clients: null, store: null }, solids, adapt);
   return { ...scene, layout, faces: { ...scene.faces, callers } };
 }
 
-function withLabel(member: MemberContent, label: string): MemberContent {
+/** Gives the clients that have a card their places and their wires. */
+export function withCallers(content: SceneContent, callers: readonly ClientFace[]): SceneContent {
+  const { view, layout } = content;
+  const places = new Map(callers.map(({ id, box }) => [id, box]));
+  const idle = callers.flatMap(({ id }) => (view.clients.get(id)?.step === "idle" ? id : []));
+  return { ...content, places, wires: wireContents(view, places, layout, idle) };
+}
+
+/** Turns the faces of lanes into those of a ring with its rows. */
+export function asRing(content: SceneContent, layout: RegisterLayout, raft: RaftFaces, rows: RowOptions): RaftFaces {
+  const own = {
+    ...raft,
+    lanes: { marks: layout.lines ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
+    origins: { marks: rowsHeadMarks(content, layout, rows.indexes) },
+    members: layout.lines ? withRingNotes(content, raft, layout.ringEnd, rows.labels) : raft.members,
+    logs: withRows(content, layout, raft.logs, rows),
+  };
+  return { ...own, signs: { marks: [...slowLinksFace(content, own).marks, ...raft.signs.marks] } };
+}
+
+export function withLabel(member: MemberContent, label: string): MemberContent {
   if (label === "") return member;
   const { wordings = [], tone = "plain" } = member.note ?? {};
   return { ...member, label: `${member.label}, ${label}`, note: { wordings: labelled(label, wordings, tone), tone } };

@@ -1,5 +1,6 @@
 /** The whole stack of a run without a lock. A story with a lock does not load these parts. */
 import type { Lang } from "../../../../i18n/lang.ts";
+import { useReplayPlayback } from "../../../../playback/replay/use.ts";
 import { wordedLine } from "../../../live/panels/etcd/shell-messages.ts";
 import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
 import { terminalScenes } from "../../../stage/stack/lesson/terminal-scenes.ts";
@@ -27,11 +28,16 @@ function terminalLayers(scene: Scene | TerminalScene, lang: Lang): Layers | null
   };
 }
 
+/** In a narrow room, the lesson on a key's numbers has only its terminal and its table. */
+const NUMBERS_HEIGHT = 400;
+
 export function StoryTerminals() {
+  const hasNumbers = useReplayPlayback().story.script.staging?.detail === "key-numbers";
   return (
     <StoryStack
       sceneAt={terminalScenes}
       rowsOf={(...given) => ({ terminals: "usual", ...lessonFooters(...given) })}
+      {...(hasNumbers && { heightOf: () => NUMBERS_HEIGHT })}
       ownLayers={terminalLayers}
     />
   );

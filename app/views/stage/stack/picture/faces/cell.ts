@@ -46,8 +46,8 @@ export function cellFace(scene: SceneContent, lane: number, cell: CellContent, t
   const marks = [
     plate(box, {
       radius: layout.log.hasTwoLines ? RADIUS.twoLines : RADIUS.oneLine,
-      fill: cell.isDimmed ? "paper" : isSolid ? tones.fill("term-wash") : "raised",
-      edge: edgeOf(isSolid, ring) ?? (cell.isDimmed ? CARD_EDGE : undefined),
+      fill: cell.isDimmed ? "paper" : isSolid || cell.isTinted ? tones.fill("term-wash") : "raised",
+      edge: edgeOf(cell, ring) ?? (cell.isDimmed ? CARD_EDGE : undefined),
     }),
     ...place(hasTag && badge(tag, { padding: TAG.padding, fill: "raised" }), { x: box.x + TAG.x, y: box.y + TAG.y }),
     ...textsOf(scene, cell, box, ink, namesTerm && !hasTag),
@@ -63,8 +63,9 @@ function ringOf({ chain, members, model }: SceneContent, lane: number, { id, isS
   return (state === "stuck" || state === "failed") && name !== "wakes" ? "stuck" : "cause";
 }
 
-function edgeOf(isSolid: boolean, ring: CellFace["ring"]): Edge | undefined {
-  if (!isSolid) return { paint: ring === undefined ? "term-ink" : RINGS[ring], width: 2, style: "dashed" };
+function edgeOf({ isSolid, isTinted }: CellContent, ring: CellFace["ring"]): Edge | undefined {
+  const width = isTinted ? 1 : 2;
+  if (!isSolid) return { paint: ring === undefined ? "term-ink" : RINGS[ring], width, style: "dashed" };
   return ring && { paint: RINGS[ring], width: 3, inset: 2 };
 }
 

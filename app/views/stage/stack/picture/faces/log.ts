@@ -23,6 +23,8 @@ export interface LogFace extends Face {
   readonly cells: readonly CellFace[];
   readonly commitBar: Figure | null;
   readonly count: Figure | null;
+  /** What Raft's own picture marks on the cells. */
+  readonly pointers?: Face;
 }
 
 export interface FootFace extends Face {

@@ -15,13 +15,23 @@ export interface TokenFace extends Figure, Pick<TokenContent, "id" | "kind" | "s
   readonly pointAt: (part: number) => Point;
 }
 
-const LOOKS: Readonly<Record<TokenContent["look"], { readonly hue: Paint; readonly isHollow?: boolean }>> = {
+interface Look {
+  readonly hue: Paint;
+  readonly isHollow?: boolean;
+  /** The colour of its words, unless it is hollow. */
+  readonly ink?: Paint;
+  /** Its diameter without words, in ems. */
+  readonly bareSide?: number;
+}
+
+const LOOKS: Readonly<Record<TokenContent["look"], Look>> = {
   cause: { hue: "cause" },
   answer: { hue: "cause", isHollow: true },
   expiry: { hue: "danger" },
   vote: { hue: "asking" },
   "pre-vote": { hue: "asking", isHollow: true },
   refusal: { hue: "ink-2", isHollow: true },
+  heartbeat: { hue: "leading", ink: "on-leading", bareSide: 1 },
 };
 
 /** All but `size` are in ems. */
@@ -94,8 +104,8 @@ function journeyOf({ obstacles, layout }: Scene, { path, reach }: TokenContent, 
 function pieceOf({ layout, ruler }: Scene, token: TokenContent): Piece {
   const { size, height, padding } = hasSmallDiscs(layout) ? SIZES.small : SIZES.usual;
   const { kind, glyph, text } = token;
-  const { hue, isHollow } = LOOKS[token.look];
-  const ink = isHollow ? hue : "on-strong";
+  const { hue, isHollow, ink: onHue = "on-strong", bareSide = BARE_SIDE } = LOOKS[token.look];
+  const ink = isHollow ? hue : onHue;
   const look = {
     fill: isHollow ? "raised" : hue,
     edge: isHollow ? { ...HALO, paint: hue } : HALO,
@@ -104,6 +114,6 @@ function pieceOf({ layout, ruler }: Scene, token: TokenContent): Piece {
   } as const;
   const content = row(0.3 * size, glyph && sign(glyph, size, ink), words(ruler, text, { size, weight: 650 }, ink));
   return text === ""
-    ? coin(content, BARE_SIDE * size, look)
+    ? coin(content, bareSide * size, look)
     : badge(content, { ...look, height: height * size, padding: padding * size + HALO.width });
 }

@@ -1,0 +1,189 @@
+/** One moment of a lesson on Raft, or of a user's story of the Raft page. */
+import type { Micros, ProcessId } from "../../../../../../engine/index.ts";
+import { commitsDiffer, type Replay, type Staging } from "../../../../../../engine/replay.ts";
+import { labelOf, type Labels } from "../../../../../shared/link/labels.ts";
+import { shorten } from "../../../../../shared/shorten.ts";
+import { cellAt, isTyped } from "../../../../../shared/view/entries.ts";
+import type { Mirror } from "../../../../../shared/view/mirror.ts";
+import type { Chain } from "../../chain.ts";
+import { inkIn } from "../../picture/clearing.ts";
+import type { CellContent, LogContent, MemberContent } from "../../picture/content.ts";
+import { isCut } from "../../picture/faces/link.ts";
+import type { LinkContent } from "../../picture/link-content.ts";
+import type { Moment } from "../../picture/moment.ts";
+import { boxAt, laneAt } from "../../picture/routes.ts";
+import { type RaftFaces, withRaft } from "../../picture/scene.ts";
+import { raftContent, type SceneContent } from "../../picture/scene-content.ts";
+import type { Ruler, Wordings } from "../../picture/text-fit.ts";
+import { replayedCause, type ReplayMoment, type SceneMaker } from "../../replayed-scene.ts";
+import { callOf } from "../chains.ts";
+import { BOTH_INDEXES } from "../index-marks.ts";
+import { withoutCrossings } from "../ring-faces.ts";
+import { asRing, labelWidthOf, type RegisterScene, valueWidthOf, withCallers, withLabel } from "../scene.ts";
+import { registerStack } from "../stack.ts";
+import { VALUE_SHOWN } from "../step-text.ts";
+import { callsFace } from "./calls.ts";
+import { comparedForAppends, comparedForVotes, type MarkedEntry, overwrittenSince } from "./comparisons.ts";
+import { type Election, electionIn, electionNote, quorumNote, timeoutNote } from "./election.ts";
+import { type LessonCounts, type LessonLayout, lessonLayout } from "./layout.ts";
+import { headMarks, lessonFoot, withApplied, withMarks } from "./log-faces.ts";
+import { RING_WORDS } from "./messages.ts";
+import { outlineOf } from "./outline.ts";
+import { tallyFace } from "./tally.ts";
+import { drawsHeartbeats, lessonHops } from "./traffic.ts";
+
+export function lessonCounts(replay: Replay, staging: Staging, hasLogs: boolean, ruler: Ruler): LessonCounts {
+  const { members, clients, entries, values, changesVoters } = outlineOf(replay);
+  const { paperNames, indexes = [] } = staging;
+  return {
+    members,
+    clients: clients.length,
+    entries,
+    valueWidth: valueWidthOf(values, ruler),
+    labelWidth: labelWidthOf(paperNames ?? [], ruler),
+    indexes: indexes.filter((name) => name !== "commit").length,
+    hasLogs,
+    isPaper: paperNames !== undefined,
+    hasVoters: changesVoters,
+  };
+}
+
+export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, ruler) => {
+  const { replay, staging = {} } = moment;
+  const { hides = [], names = [] } = moment.scene ?? {};
+  const { lang } = language;
+  const { view, model, options, since } = replayedCause(registerStack, moment, language);
+  const hasLogs = !hides.includes("logs");
+  const layout = lessonLayout(room, lessonCounts(replay, staging, hasLogs, ruler), moment.lowest);
+  const parts = { view, model, layout, language, ruler };
+  const labels = staging.paperNames ?? [];
+  const election = electionIn(view, since);
+
+  const chain = hasLogs && options.chain && hasSteps(options.chain, view, since) ? options.chain : null;
+  const hops = lessonHops(moment, view, chain?.id, lang);
+  const callers = outlineOf(replay).clients.flatMap((id, i) => {
+    const client = view.clients.get(id);
+    return client?.requests.length ? callsFace(parts, replay, client, boxAt(layout.cards, i)) : [];
+  });
+  const whole = withCallers(raftContent(parts, { ...options, chain, hops }), callers);
+  const hasRealBeats = drawsHeartbeats(moment);
+  const content: SceneContent = {
+    ...whole,
+    members: whole.members.map((member) =>
+      withLabel(inLesson(parts, moment, election, member), labelOf(labels, member.id)),
+    ),
+    logs: hasLogs ? whole.logs.map((log) => withLessonCells(parts, log, staging)) : [],
+    links: shownLinks(whole).map((link) => (hasRealBeats ? { ...link, hasHeartbeats: false } : link)),
+  };
+
+  const marked = hasLogs
+    ? [
+        ...(election && !chain ? comparedForVotes(replay, view, election.rivals[0], lang) : []),
+        ...(names.includes("appends") ? comparedForAppends(replay, view, since, lang) : []),
+        ...overwrittenSince(replay, view, since, lang),
+      ]
+    : [];
+  const named = hides.includes("indexes") ? [] : (staging.indexes ?? []);
+  const hasDiverged = commitsDiffer(replay, moment.at);
+  const adapt = (raft: RaftFaces): RaftFaces =>
+    hasLogs
+      ? withLogs(content, layout, raft, { labels, named, marked, hasDiverged })
+      : ringAlone(content, layout, raft, labels);
+  const tally = election && tallyFace(parts, election, layout.votes, labels);
+  const solids = [...content.places.values(), ...(tally ? [tally.box] : [])];
+  const scene = withRaft(content, { clients: null, store: null }, solids, adapt);
+  return { scene: { ...scene, layout, faces: { ...scene.faces, callers, tally } }, incident: null };
+};
+
+/** The tally tells an election, and the marks in the logs tell a repair. A request that failed is old news a scene later. */
+function hasSteps({ kind, legs }: Chain, view: Mirror, since: Micros): boolean {
+  const isOver = callOf(view, legs)?.outcome === "unknown" && (legs[0]?.start ?? 0) < since;
+  return (kind === "write" || kind === "read") && !isOver;
+}
+
+/** The cut links of a crashed member would only add signs. On a low staircase, such a sign would cover a name. */
+function shownLinks(content: SceneContent): LinkContent[] {
+  const { view, layout } = content;
+  const hasRoom = layout.lines !== undefined || layout.stair.y > 3 * layout.radius;
+  const isUp = (id: ProcessId): boolean => view.members.get(id)?.liveness !== "crashed";
+  return withoutCrossings(content).filter((link) => !isCut(link) || (hasRoom && isUp(link.from) && isUp(link.to)));
+}
+
+/** The Raft page lets a timer drain only once a heartbeat is missed. A lesson is slow enough to show all of it. */
+function inLesson(
+  { view, layout, language: { lang } }: Moment & { readonly layout: LessonLayout },
+  { scene }: ReplayMoment,
+  election: Election | null,
+  member: MemberContent,
+): MemberContent {
+  const { id } = member;
+  const { timer, liveness } = view.members.get(id) ?? {};
+  const isTimed = timer?.kind === "election" && liveness === "running";
+  const usual = member.note?.tone === "danger" || (member.note?.tone === "plain" && !layout.lines) ? member.note : null;
+  const note =
+    (election && electionNote(view, election, id, lang)) ??
+    (scene?.names?.includes("timeouts") ? timeoutNote(view, id, lang) : null) ??
+    usual ??
+    quorumNote(view, id, lang);
+  // Without a note of its own, a member on the ring would repeat the value that its row has.
+  const blank = layout.lines ? ({ wordings: [], tone: "plain" } as const) : null;
+  // A ring has the votes at the candidate's disc.
+  const hasCount = laneAt(layout, 0).tail.width > 0 && !(layout.lines && member.count?.tone === "asking");
+  return {
+    ...member,
+    note: note ?? blank,
+    draining: isTimed ? { from: timer.setAt, to: timer.firesAt } : null,
+    count: hasCount ? member.count : null,
+  };
+}
+
+/** The paper's cell has its entry's term. A value that a client has written stands above that, so a caption can name it. */
+function withLessonCells(
+  { view, layout, language, ruler }: Moment,
+  log: LogContent,
+  { paperNames }: Staging,
+): LogContent {
+  const cells = log.cells.map((cell): CellContent => {
+    const entry = cellAt(view.logs.get(log.id), cell.index);
+    if (paperNames === undefined) {
+      const [, role] = /^add (learner|voter) \w+$/.exec(entry?.kind === "config" ? entry.label : "") ?? [];
+      if (role === "learner" || role === "voter") return { ...cell, verb: RING_WORDS[language.lang].joinsAs[role] };
+      const isTooLong = entry?.kind === "no-op" && valueWidthOf([cell.name], ruler) > layout.log.cell.width - 3;
+      return isTooLong ? { ...cell, name: "", glyph: "crown" } : cell;
+    }
+    const value =
+      entry === undefined || entry.kind === "no-op" || isTyped(entry) ? "" : shorten(cell.name, VALUE_SHOWN);
+    return { ...cell, verb: value === "" ? [] : [`“${value}”`, value, ""], name: String(cell.term), isTinted: true };
+  });
+  return { ...log, cells };
+}
+
+function ringAlone(content: SceneContent, layout: LessonLayout, raft: RaftFaces, labels: Labels): RaftFaces {
+  return asRing(content, layout, { ...raft, lanes: { marks: [] }, foot: null }, { labels, indexes: [] });
+}
+
+interface LogOptions {
+  readonly labels: Labels;
+  readonly named: NonNullable<Staging["indexes"]>;
+  readonly marked: readonly MarkedEntry[];
+  /** Two members have committed different entries at one index. */
+  readonly hasDiverged: boolean;
+}
+
+function withLogs(content: SceneContent, layout: LessonLayout, raft: RaftFaces, options: LogOptions): RaftFaces {
+  const { labels, named, marked, hasDiverged } = options;
+  const indexes = BOTH_INDEXES.filter((name) => named.includes(name));
+  const remarks = new Map<ProcessId, Wordings>(marked.flatMap(({ id, remark }) => (remark ? [[id, remark]] : [])));
+  const reach = (id: ProcessId): number => Math.max(0, ...marked.flatMap((one) => (one.id === id ? one.index : [])));
+  const ring = asRing(content, layout, raft, { labels, indexes, remarks, reach });
+  const namesCommit = named.includes("commit");
+  const taken = Math.min(layout.width, ...inkIn(ring.origins).map(({ x }) => x));
+  return {
+    ...ring,
+    origins: { marks: [...ring.origins.marks, ...headMarks(content, layout, namesCommit, taken)] },
+    logs: ring.logs
+      .map((log, lane) => withApplied(content, layout, log, lane, hasDiverged ? "danger-ink" : "ink"))
+      .map((log, lane) => withMarks(content, log, lane, marked)),
+    foot: ring.foot && lessonFoot(content, layout, ring.foot, marked, namesCommit),
+  };
+}
