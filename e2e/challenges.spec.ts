@@ -269,6 +269,42 @@ test(
   },
 );
 
+for (const id of "leaderless lose-a-write two-leaders stage-figure-8 read-too-early old-value outlive-the-ttl".split(
+  " ",
+))
+  test(`${id} plays to its goals in the picture`, async ({ page }) => {
+    await page.goto(`/?challenge=${id}`);
+    await showSolution(page, id);
+    await expect(button(page, "Pause").or(region(page, "The course’s solution"))).toBeVisible();
+    await page.getByRole("slider").press("End");
+    await expect(region(page, "The course’s solution")).toBeVisible();
+    await expect(page.locator("[data-picture] [data-log=n1]")).toBeAttached();
+  });
+
+test("each member shows its own value, and the stale one answers a serializable read", async ({ page }) => {
+  const store = page.locator("[data-panel=keys]");
+  await page.goto("/?challenge=old-value");
+  await expect(store).toContainText(/n1 day 2 n2 day 2 n3 day 2/);
+  await act(page, "Isolate", "n3");
+  await act(page, "Put “night” via", "n1");
+  await stepUntil(page, "1 of 2 reached");
+  await button(page, "Play").click();
+  await expect(store).toContainText(/n1 night 3 n2 night 3 n3 day 2/);
+  await button(page, "Pause").click();
+  await act(page, "Serializable get from", "n3");
+  await stepUntil(page, "Solved");
+});
+
+test("stepping by message shows each one with its name, also those that change nothing", async ({ page }) => {
+  await page.goto("/?challenge=leaderless");
+  await page.getByRole("combobox", { name: "Step by" }).selectOption("message");
+  for (const name of ["Vote for me", "My vote", "AppendEntries", "Heartbeat"])
+    await expect(async () => {
+      await button(page, "Step forward").click();
+      await expect(page.locator("[data-token]", { hasText: name }).first()).toBeVisible({ timeout: 100 });
+    }).toPass({ intervals: [0] });
+});
+
 test("a link opens on its own revision, and each revision keeps the player's moves", async ({ page }) => {
   await page.goto("/?challenge=leaderless");
   const bare = page.url();

@@ -5,12 +5,9 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 test("the stage shows a key's three numbers, a comparison's actual value and the queue's keys", async ({ page }) => {
   await page.goto("/story/revisions/?scene=5");
-  const row = (name: string) => page.locator(`[data-number="price ${name}"] span`);
-  await expect(row("create_revision")).toHaveText(["2", "2", "2", "6"]);
-  await expect(row("mod_revision")).toHaveText(["2", "3", "4", "6"]);
-  await expect(row("version")).toHaveText(["1", "2", "3", "1"]);
-
   const store = page.locator("[data-panel=keys]");
+  await expect(store).toContainText(/create_revision 2 2 2 6 mod_revision 2 3 4 6 version 1 2 3 1/);
+
   await page.goto("/story/transaction-lock/?scene=3");
   await expect(store).toContainText(
     /If create_revision\("lock"\) = 0.*is 2.*Then put "lock".*for A.*Else get "lock".*for B/,

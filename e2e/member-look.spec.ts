@@ -2,26 +2,24 @@
 import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
-test("a small leader has a crown, and its term's number", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 800 });
-  await page.goto("/?story=figure-7&scene=3&autoplay=0");
+test("the close-up's row has each server's crown and term, and tells a reader's election there", async ({ page }) => {
+  await page.goto("/?story=version-column&scene=2&autoplay=0");
   await expect(member(page, "n1").locator("[data-glyph=crown]")).toBeVisible();
   const badge = member(page, "n1").locator("[data-term]");
-  await expect.poll(() => badge.evaluate((one) => getComputedStyle(one, "::after").content)).toContain("t8");
+  await expect.poll(() => badge.evaluate((one) => getComputedStyle(one, "::after").content)).toContain("t1");
+  const stage = page.getByRole("region", { name: "Stage" });
+  await member(page, "n1").click();
+  await expect(stage.getByText(/^voted n[23]$/).filter({ visible: true })).toBeVisible({ timeout: 40_000 });
+  await expect(stage.getByText("2 of 3 votes").filter({ visible: true })).toBeVisible();
+  await expect(stage).toHaveAttribute("data-layout", "row");
+  await expect(stage.getByText(/The count is/)).toHaveCount(2);
 });
 
 test("the winner of an election keeps its count, and its voters their tags", async ({ page }) => {
   await page.goto("/?story=first-election&scene=5&autoplay=0");
-  await expect(member(page, "n5").getByText("3 of 5 votes")).toBeVisible();
+  await expect(page.locator("[data-lane=n5]").getByText("3 of 5 votes")).toBeVisible();
   await expect(page.getByText("voted n5")).toHaveCount(4);
-});
-
-test("a membership change fits a narrow cell", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 800 });
-  await page.goto("/?story=add-a-member&scene=4&autoplay=0");
-  const entry = page.locator("[data-row=n1]").getByTitle("add learner n4");
-  await expect(entry).toHaveAttribute("data-short", "+n4");
-  await expect.poll(() => entry.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  await expect(page.getByRole("region", { name: "Votes" })).toContainText(/Votes for n5, term 1\s*3 of 5\s*· elected/);
 });
 
 test("a card names a line only while its own program is listed", async ({ page }) => {

@@ -20,7 +20,7 @@ const DECISIVE: [id: string, scene: number, says: string, ...shows: (string | Re
   ["whole-stack", 7, "two servers have the entry", "2 of 3"],
   ["first-election", 5, "Three of five", "3 of 5 votes"],
   ["log-replication", 4, "With two copies", "2 of 3"],
-  ["revisions", 5, "A delete is a change too", /deleted\s*15/, /version\s*1\s*2\s*3\s*1/],
+  ["revisions", 5, "A delete is a change too", /tombstone\s*15/, /version\s*1\s*2\s*3\s*1/],
   ["lease", 4, "only wait", "2.0 s"],
   ["lease", 7, "both think they have it", /I have the lock.*I have the lock/],
   ["watch", 2, "n3 misses two changes", "night", "deleted"],

@@ -10,3 +10,4 @@ export * from "./story/challenge/rule-on.ts";
 export * from "./story/challenge/start.ts";
 export { CHALLENGE_FILES } from "./story/challenges/index.ts";
 export { revisionsOf } from "./story/challenges/revisions.ts";
+export { viewFor, withPicture } from "./story/in-picture.ts";

@@ -75,7 +75,7 @@ describe("a Chinese message", () => {
   /** Names that both languages share. */
   const SHARED = new Set([
     ..."Alt Enter Shift Tab Go Java TypeScript Kubernetes Lockstep PostgreSQL Raft Redis ZooKeeper etcd".split(" "),
-    ..."TTL, WAL, gRPC, holderIdentity, znode, revision, create revision, revision ${revision}, rev ${revision}, token ${token}, lockstep explore".split(
+    ..."AppendEntries, TTL, WAL, gRPC, holderIdentity, znode, revision, create revision, revision ${revision}, rev ${revision}, token ${token}, lockstep explore".split(
       ", ",
     ),
   ]);

@@ -117,7 +117,10 @@ describe("an annotated run", () => {
     const { title, scenes, missed } = player.state.chapter;
     expect([title[0], missed]).toEqual(["A Raft cluster", [1, 2]]);
     expect(scenes.map((scene) => scene.title[0])).toContain("You crashed n1.");
-    expect(valueOf(decodeLink(valueOf(await linkFragment(player, AS_STORY)))).story).toEqual({ origin: 0 });
+    expect(valueOf(decodeLink(valueOf(await linkFragment(player, AS_STORY)))).story).toEqual({
+      origin: 0,
+      show: "stack",
+    });
   });
 
   it("is whole when it is shared again from its first scene, by link or by file", async () => {

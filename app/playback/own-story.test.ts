@@ -39,9 +39,9 @@ describe("a story", () => {
     ["raft", captioned({}, { highlight: "keys" }), "story.captions.1.highlight", "n1 | n2 | n3 | logs"],
     [
       "etcd",
-      { show: "stack", ...captioned({ show: "servers", highlight: "logs" }) },
+      { show: "stack", ...captioned({ show: "servers", highlight: "file" }) },
       "story.captions.0.highlight",
-      "n1 | n2 | n3 | console | keys",
+      "n1 | n2 | n3 | console | keys | logs",
     ],
   ] as const)("of a %s run with %j is refused at %s", async (name, story, path, expected) => {
     expect(await open({ spec: SPECS[name], story })).toEqual({ problem: { why: "not-valid", path, expected } });

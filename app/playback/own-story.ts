@@ -44,8 +44,6 @@ export async function bundleOfRun(
     const replay = await compute((engine) => engine.recordReplay(plot, [], onProgress));
     for (const [i, { highlight, show = story.show }] of (story.captions ?? []).entries()) {
       const allowed = highlightsOf(replay, show);
-      // A saved story may point at the file, which the whole stack cannot highlight. It must still open.
-      if (highlight === "file" && highlightsOf(replay).includes(highlight)) continue;
       if (highlight !== undefined && !allowed.includes(highlight))
         return refuse({ why: "not-valid", path: `story.captions.${i}.highlight`, expected: allowed.join(" | ") });
     }

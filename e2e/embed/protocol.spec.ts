@@ -97,7 +97,7 @@ test("only the parent window gets responses; malformed and flooding requests are
     "unknown-message unknown-message invalid invalid unknown-mark unknown-story bad-link invalid done",
   );
   expect(answers).toContain("too-many");
-  await expect(page.frameLocator("[title=Story]").getByText(/^2 of \d/)).toBeVisible();
+  await expect(page.frameLocator("[title=Story]").getByText("2 of 7")).toBeVisible();
   await expect(page).toHaveTitle("Host");
 });
 

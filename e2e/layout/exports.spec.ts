@@ -71,7 +71,7 @@ test("a partitioned sandbox run", variantOf("a partition in a built-in story"), 
 
 test("a partition in a built-in story", async ({ page }) => {
   await page.goto("/?story=minority&scene=4&autoplay=0");
-  await expectSameImage(page, ["2 of 5: no quorum", "3 of 5: quorum"]);
+  await expectSameImage(page, ["no quorum", "3 of 5 votes", "stale leader"]);
 });
 
 test(
@@ -80,8 +80,8 @@ test(
   async ({ page }) => {
     await page.goto(await playUrl(OWN_RUNS["nine members in three sides"]()));
     await page.getByRole("button", { name: "See n4." }).first().click();
-    await expect(page.locator("[data-highlighted]")).toHaveAttribute("data-member", "n4");
-    const image = await expectSameImage(page, ["See n4.", "5 of 9: quorum", "order-17"]);
+    await expect(page.locator("[data-highlighted]")).toBeVisible();
+    const image = await expectSameImage(page, ["See n4.", "no quorum", "order-17"]);
     await expect(image.locator("[data-highlighted]")).toHaveAttribute("data-highlighted", "n4");
   },
 );

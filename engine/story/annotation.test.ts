@@ -49,21 +49,27 @@ describe("a story's defaults", () => {
 });
 
 describe("a recorded plot", () => {
-  const plotWith = (story: Annotation) =>
-    recordedPlot({ spec: SPECS.etcd, commands: [] }, { ...story, origin: 4, start: 1, end: 3 });
+  const plotWith = (story: Annotation, spec = SPECS.mutex) =>
+    recordedPlot({ spec, commands: [] }, { ...story, origin: 4, start: 1, end: 3 });
   const showing = (...views: Annotation["show"][]) => views.map((show, at) => ({ at, heading: "", show }));
 
   it("starts at the origin, and records the story's span", () => {
     const recorded = { commands: [], from: SECOND };
-    expect(plotWith({})).toStrictEqual({ spec: SPECS.etcd, startsAt: 4 * SECOND, steps: [], endsAt: 3, recorded });
+    expect(plotWith({})).toStrictEqual({ spec: SPECS.mutex, startsAt: 4 * SECOND, steps: [], endsAt: 3, recorded });
   });
 
   it.each<[Annotation, true | undefined]>([
     [{ show: "stack" }, true],
-    [{ captions: showing("servers", "stack") }, true],
-    [{ show: "servers", captions: showing("lock", undefined) }, undefined],
+    [{ captions: showing("lock", "stack") }, true],
+    [{ captions: showing("lock", "servers") }, true],
+    [{ captions: showing("lock", undefined) }, undefined],
   ])("has the stack only if a scene can show it (%j)", (story, hasStack) => {
     expect(plotWith(story).hasStack).toBe(hasStack);
+  });
+
+  it("always has the picture without a lock, and never for a lock that has none", () => {
+    expect(plotWith({}, SPECS.etcd)).toMatchObject({ hasStack: true, picture: "etcd" });
+    expect(plotWith({ show: "servers" }, SPECS.redlock).hasStack).toBeUndefined();
   });
 });
 
@@ -74,10 +80,10 @@ describe("a caption", () => {
 
   it.each([
     ["raft", undefined, "n1 logs"],
-    ["etcd", "servers", "n1 console keys"],
+    ["etcd", "servers", "n1 console keys logs"],
     ["etcd", "stack", "n1 console keys logs"],
     ["lock", undefined, "A n1 lock file"],
-    ["lock", "stack", "A n1 lock keys logs"],
+    ["lock", "stack", "A n1 lock file keys logs"],
     ["registry", "lock", "A n1 lock"],
   ] as const)("of a %s run that shows %s can point at %s", (name, show, expected) => {
     expect(highlightsOf(replays[name] as unknown as Replay, show).join(" ")).toBe(expected);

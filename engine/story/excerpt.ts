@@ -37,10 +37,10 @@ export function replayOf(
 ): Replay {
   const live = new RunExecution(spec, null, registry, { hashes: false, isComplete: true });
   const state = new State(registry.sim(spec));
-  const wantsHops = hasStack && isPictured(spec);
-  const hasSubject = spec.config.lab !== undefined || spec.config.system === "etcd";
+  // Without a lock, the picture is the only drawing that an image has.
+  const wantsHops = (hasStack || spec.config.lab === undefined) && isPictured(spec);
   const options = { origin, from, to, wantsHops, violation: () => live.checks.violation };
-  const views = wantsHops || (hasViews && hasSubject) ? new ViewsRecorder(registry, spec, options) : undefined;
+  const views = wantsHops || hasViews ? new ViewsRecorder(registry, spec, options) : undefined;
   const recorder = new ReplayRecorder(origin, { from, to });
   live.listener = (event) => {
     views?.add(event);

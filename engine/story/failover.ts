@@ -12,6 +12,7 @@ import { TIMINGS } from "../systems/contract/config.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import { DOWNTIME_MAX_MS, FAILOVER_FSYNC, FAILOVER_LATENCY } from "./failover-limits.ts";
+import { IN_PICTURE } from "./scripts/raft/parts.ts";
 import type { Downtime, Plot } from "./story-data.ts";
 
 export interface Failover {
@@ -80,6 +81,6 @@ export function runFailover(
   const isStuck = simulation.runUntil(crashAt + DOWNTIME_MAX_MS * MS, () => simulation.state.lastElected !== N1);
   return {
     downtime: isStuck ? null : Math.round((simulation.now - crashAt) / MS),
-    plot: { spec, startsAt: 0, steps, endsAt: (simulation.now + (isStuck ? 0 : 40 * MS)) / SECOND },
+    plot: { ...IN_PICTURE, spec, startsAt: 0, steps, endsAt: (simulation.now + (isStuck ? 0 : 40 * MS)) / SECOND },
   };
 }

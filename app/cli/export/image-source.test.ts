@@ -68,12 +68,12 @@ describe("a run without captions", () => {
   });
 
   it.each([
-    ["etcd", { stack: true }, true],
-    ["etcd", {}, false],
-    ["raft", {}, true],
-  ])("on %s with the view %j has the stack: %s", async (system, view, hasStack) => {
+    ["etcd", { stack: true }],
+    ["etcd", {}],
+    ["raft", {}],
+  ])("on %s with the view %j has the picture", async (system, view) => {
     const { clip } = await found(await linkTo(system === "etcd" ? { spec: ETCD.spec } : {}, { view }));
-    expect(clip.replay.hasStack === true).toBe(hasStack);
+    expect(clip.replay.hasStack).toBe(true);
   });
 
   it.each([

@@ -81,11 +81,6 @@ describe("an image", () => {
   ])("of %s has its own picture", (_, clip, mark) => {
     expect(/\|(?:Clients|MVCC store)\|/.exec(textsAt(clip(), 0.1))?.[0]).toBe(mark);
   });
-
-  it("has a key's numbers if the story is about them", () => {
-    const detailed = clipOf({ ...script, staging: { detail: "key-numbers" } }, put, layOut(script, 0, put));
-    expect(textsAt(detailed, 0.1)).toContain("|shop/open = yes|create 2 · mod 2 · version 1|");
-  });
 });
 
 describe("the whole stack", () => {

@@ -19,18 +19,20 @@ const replayOf = (name: keyof typeof SPECS) =>
   recordReplay(ALL_SYSTEMS, { spec: SPECS[name], startsAt: 0, steps: [], endsAt: 0.01 });
 
 it.each([
-  ["raft", ["servers", "stack"]],
-  ["etcd", ["servers", "stack"]],
-  ["fair", ["lock", "servers", "stack", "clients"]],
+  ["raft", ["stack"]],
+  ["etcd", ["stack"]],
+  ["fair", ["lock", "stack", "clients"]],
   ["redlock", ["lock"]],
 ] as const)("the %s run offers the views %j", (name, views) => {
   expect(viewsOf(replayOf(name), SPECS[name])).toEqual(views);
 });
 
 it.each([
-  ["lock", "stack", ["servers"], "lock"],
-  [undefined, "stack", ["servers", "stack"], "stack"],
-  [undefined, undefined, ["servers", "stack"], "servers"],
+  ["lock", "stack", ["lock", "stack"], "lock"],
+  [undefined, "stack", ["lock", "stack"], "stack"],
+  [undefined, undefined, ["stack"], "stack"],
+  ["servers", undefined, ["lock", "stack"], "stack"],
+  ["servers", undefined, ["lock"], "lock"],
   [undefined, undefined, [], "lock"],
 ] as const)("a caption with %s in a story with %s and the views %j shows %s", (own, show, views, expected) => {
   expect(shownView({ ...CAPTION, show: own }, { show }, views)).toBe(expected);
@@ -39,7 +41,7 @@ it.each([
 it.each([
   ["n2", "stack", "n2"],
   ["lock", "stack", "lock"],
-  ["file", "stack", undefined],
+  ["file", "stack", "file"],
   ["keys", "lock", undefined],
   ["keys", "clients", "keys"],
   ["logs", "clients", undefined],

@@ -7,14 +7,15 @@ import {
   pictureViews,
 } from "../../../engine/annotate.ts";
 import type { RunSpec } from "../../../engine/index.ts";
-import { hostsAt, type Replay } from "../../../engine/replay.ts";
+import type { Replay } from "../../../engine/replay.ts";
 import { canFold } from "../../views/stage/stack/folded/rules.ts";
 
+type OfferedView = Exclude<CaptionView, "servers">;
+
 /** The run's default view comes first. */
-export function viewsOf(replay: Replay, spec: RunSpec): CaptionView[] {
+export function viewsOf(replay: Replay, spec: RunSpec): OfferedView[] {
   return [
     ...(replay.programs.length > 0 ? (["lock"] as const) : []),
-    ...(hostsAt(replay, 0).length === 0 ? (["servers"] as const) : []),
     // The picture of a larger run stays unfolded, so that view would change nothing.
     ...pictureViews(spec).filter(
       (view) => view !== "clients" || canFold({ clients: replay.programs.length, members: replay.servers.length }),
@@ -22,8 +23,10 @@ export function viewsOf(replay: Replay, spec: RunSpec): CaptionView[] {
   ];
 }
 
-export function shownView(caption: Caption, story: Annotation, views: readonly CaptionView[]): CaptionView {
-  return caption.show ?? story.show ?? views[0] ?? "lock";
+export function shownView(caption: Caption, story: Annotation, views: readonly OfferedView[]): OfferedView {
+  const wanted = caption.show ?? story.show;
+  // The editor no longer offers "servers", and a stored caption with it opens in the picture.
+  return views.find((view) => view === (wanted === "servers" ? "stack" : wanted)) ?? views[0] ?? "lock";
 }
 
 /** The part that the caption points at may not be in the other view. */

@@ -6,6 +6,7 @@ import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { stepsOf } from "../../../engine/story/cases.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
+import { FAIR_LOCK } from "../../../engine/story/scripts/locks/fair-lock.ts";
 import { bundleOfRun, type StorySource } from "../../playback/own-story.ts";
 import type { Compute } from "../../playback/playback.ts";
 import { ReplayPlayer } from "../../playback/replay/replay-player.ts";
@@ -137,13 +138,13 @@ describe("the editor", () => {
 
 describe("the editor's replay", () => {
   /** An editor of an etcd run, whose engine answers when the test calls a function in `pending`. */
-  async function openWithSlowEngine() {
+  async function openWithSlowEngine(spec = ETCD.spec) {
     const pending: ((failure?: Error) => void)[] = [];
     const compute: Compute = (task) =>
       new Promise((resolve, reject) => {
         pending.push((failure) => (failure ? reject(failure) : resolve(computeInPage(task))));
       });
-    return { editor: await open({ spec: ETCD.spec, story: TWO_CAPTIONS }, compute), pending };
+    return { editor: await open({ spec, story: TWO_CAPTIONS }, compute), pending };
   }
   const until = (condition: () => unknown) => vi.waitUntil(condition, { interval: 1, timeout: 15_000 });
   const replayOf = ({ state }: Editor) => state.playback.state.replay;
@@ -161,7 +162,7 @@ describe("the editor's replay", () => {
   });
 
   it("is recorded with the stack for the first caption that shows it", async () => {
-    const { editor, pending } = await openWithSlowEngine();
+    const { editor, pending } = await openWithSlowEngine(FAIR_LOCK.spec);
     editor.change(0, { show: "stack" });
     editor.change(1, { show: "stack" });
     expect([pending.length, replayOf(editor).hasStack]).toEqual([1, undefined]);

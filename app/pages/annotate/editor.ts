@@ -51,7 +51,7 @@ export class Editor {
   constructor(bundle: StoryBundle, options: EditorOptions) {
     const draft = draftOf(present(bundle.own, "a user's own story").story);
     [this.#first, this.#options, this.latest] = [bundle, options, options.latest];
-    this.#replay = { span: spanOf(draft), result: bundle.replay };
+    this.#replay = { span: spanOf(bundle, draft), result: bundle.replay };
     this.#nextId = draft.captions.length;
     const playback = this.#playbackOf(bundle, draft.captions[0] ? inMicros(draft.captions[0].at) : 0);
     const selected = draft.captions[0]?.id ?? null;
@@ -149,13 +149,16 @@ export class Editor {
   #show(next: Pick<EditorState, "draft" | "past" | "future">): void {
     const { draft } = next;
     this.store.setState({ ...next, isSaved: this.#options.save(annotationOf(draft)), failure: null });
-    if (spanOf(draft) !== this.#replay.span) void this.#record(draft);
+    if (spanOf(this.#first, draft) !== this.#replay.span) void this.#record(draft);
     else if (!(this.#replay.result instanceof Promise)) this.#play(this.#replay.result);
   }
 
   async #record(draft: Draft): Promise<void> {
     const plot = this.#plotOf(draft);
-    const request = { span: spanOf(draft), result: this.#options.compute((engine) => engine.recordReplay(plot, [])) };
+    const request = {
+      span: spanOf(this.#first, draft),
+      result: this.#options.compute((engine) => engine.recordReplay(plot, [])),
+    };
     this.#replay = request;
     try {
       const [replay] = await Promise.all([request.result, loadViewsFor(plot)]);
@@ -196,7 +199,8 @@ export class Editor {
 }
 
 /** What decides the replay. */
-const spanOf = (draft: Draft): string => [draft.origin, draft.start, draft.end, needsStack(draft)].join();
+const spanOf = ({ story: { spec } }: StoryBundle, draft: Draft): string =>
+  [draft.origin, draft.start, draft.end, needsStack(spec, draft)].join();
 
 /** The first whole millisecond at or after a time, in seconds. By then, an event at that time has happened. */
 export const secondsAt = (at: Micros): number => Math.ceil(at / (SECOND / 1_000)) / 1_000;

@@ -31,7 +31,7 @@ const EN = {
     string
   >,
   show: "Stage shows",
-  views: { lock: "Clients", servers: "Servers", stack: "Whole stack", clients: "Clients and keys" },
+  views: { lock: "Clients", stack: "Whole stack", clients: "Clients and keys" },
   remove: "Delete",
   left: (count: number) => `${count} ${count === 1 ? "character" : "characters"} left`,
   suggested: "Suggested",
@@ -88,7 +88,7 @@ const ZH: typeof EN = {
   server: (name) => `服务器 ${name}`,
   parts: { lock: "锁", file: "文件", console: "控制台", keys: "键", logs: "日志" },
   show: "画面显示",
-  views: { lock: "客户端", servers: "服务器", stack: "全栈视图", clients: "客户端与键" },
+  views: { lock: "客户端", stack: "全栈视图", clients: "客户端与键" },
   remove: "删除",
   left: (count) => `还可输入 ${count} 个字符`,
   suggested: "建议",

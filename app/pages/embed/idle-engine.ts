@@ -7,10 +7,9 @@
  */
 import type { Coordinator, RunRecording, RunId } from "../../../engine/index.ts";
 import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
-import type { Systems } from "./needed-systems.ts";
 
 type Calls = Required<Coordinator>;
-type Start = (systems: readonly string[] | undefined) => Promise<Engine>;
+type Start = (systems: readonly string[]) => Promise<Engine>;
 
 export class IdleEngine {
   readonly coordinator = new Proxy({} as Calls, {
@@ -22,7 +21,7 @@ export class IdleEngine {
   readonly #start: Start;
   /** The open runs. While the engine is stopped, each has the recording that restores it. */
   readonly #runs = new Map<RunId, RunRecording | null>();
-  #systems: Systems = [];
+  #systems: readonly string[] = [];
   #engine: Engine | null = null;
   #tail: Promise<unknown> = Promise.resolve();
 
@@ -49,10 +48,9 @@ export class IdleEngine {
     this.dispose();
   }
 
-  async #include(needed: Systems): Promise<void> {
-    const present = this.#systems;
-    if (present === "all" || (needed !== "all" && needed.every((system) => present.includes(system)))) return;
-    this.#systems = needed === "all" ? needed : [...new Set([...present, ...needed])];
+  async #include(needed: readonly string[]): Promise<void> {
+    if (needed.every((system) => this.#systems.includes(system))) return;
+    this.#systems = [...new Set([...this.#systems, ...needed])];
     await this.#stop();
   }
 
@@ -69,7 +67,7 @@ export class IdleEngine {
   }
 
   async #wake(): Promise<Engine> {
-    const engine = await this.#start(this.#systems === "all" ? undefined : this.#systems);
+    const engine = await this.#start(this.#systems);
     await engine.coordinator.disableWorkers?.();
     await Promise.all(
       [...this.#runs].map(

@@ -1,12 +1,26 @@
 /** Loaded with the engine, because a poster does not need the index of locks. */
 import { type Coordinator, type RunSpec, systemOfRun } from "../../../engine/index.ts";
 
-export type Systems = readonly string[] | "all";
+type Calls = Required<Coordinator>;
+type SpecsOf<Name extends keyof Calls> = (...given: Parameters<Calls[Name]>) => readonly RunSpec[];
 
-/** A call begins with the id of an open run, or with the runs to simulate. Anything else may need any system. */
-export function systemsOfCall(name: keyof Coordinator, given: readonly unknown[]): Systems {
-  const subject = given[name === "open" ? 1 : 0];
-  if (typeof subject !== "object" || subject === null) return [];
-  const specs = [subject].flat().map((one: object) => ("spec" in one ? one.spec : one) as RunSpec);
-  return specs.every((spec) => "config" in spec) ? specs.map(systemOfRun) : "all";
+const ofRun = ({ spec }: { readonly spec: RunSpec }): readonly RunSpec[] => [spec];
+
+/** The runs that a call simulates. Any other call is about a run that is already open, or needs only Raft. */
+const SPECS: { readonly [Name in keyof Calls]?: SpecsOf<Name> } = {
+  open: (_runId, spec) => [spec],
+  markMessages: (spec) => [spec],
+  commandsOf: ofRun,
+  mask: ofRun,
+  divergesOnThisRuntime: ofRun,
+  rerunCommands: ofRun,
+  recordReplay: ofRun,
+  recordingAt: ofRun,
+  recordExcerpt: ofRun,
+  compare: (runs) => runs.flatMap(ofRun),
+};
+
+export function systemsOfCall(name: keyof Calls, given: readonly unknown[]): readonly string[] {
+  const specsOf = SPECS[name] as ((...all: readonly unknown[]) => readonly RunSpec[]) | undefined;
+  return specsOf?.(...given).map(systemOfRun) ?? [];
 }

@@ -12,7 +12,7 @@ import {
 import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
 import { useReplayFrame, useReplayState } from "../../playback/replay/use.ts";
-import { Servers } from "../story/stage/servers.tsx";
+import { Stage } from "../story/stage/stage.tsx";
 import { DowntimeChart, formatMs } from "./chart.tsx";
 import css from "./control.module.css";
 import { CONTROL_MESSAGES } from "./messages.ts";
@@ -45,8 +45,8 @@ export function Experiment({ player }: { readonly player: ControlPlayback }) {
       />
       <section className={css["trial"]} aria-label={messages.trial}>
         <b>{result}</b>
-        <div inert data-servers="many">
-          <Servers open />
+        <div inert>
+          <Stage />
         </div>
         <Term />
       </section>

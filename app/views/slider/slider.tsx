@@ -1,7 +1,7 @@
 /** A slider with its coloured track, and the sentence that states the outcome of the run on screen. */
 import { useId } from "react";
 import { useStore } from "zustand";
-import { isEqual, present, SECOND } from "../../../engine/index.ts";
+import { present, SECOND } from "../../../engine/index.ts";
 import type { ControlValue, ScriptedStory } from "../../../engine/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
@@ -29,7 +29,13 @@ export function ControlSlider({ player, disabled = false }: Props) {
   const { label } = present(values[index], "a value");
   const last = values.length - 1;
   const zones = zonesOf(player.story, values);
-  const legend = zones.filter((zone) => zone === zones.find(({ title }) => isEqual(title, zone.title)));
+  const legend = zones.filter((zone) => zone === zones.find(({ outcome }) => outcome === zone.outcome));
+  // A short scale names every value, and its unit once. A long one names its ends, and where a wide zone begins.
+  const isShort = last < TICKS_MAX;
+  const isEnd = (i: number): boolean => i === 0 || i === last;
+  const isBesideEnd = (i: number): boolean => i === 1 || i === last - 1;
+  const beginsWideZone = (i: number): boolean => zones.some((zone) => zone.first === i && zone.last > i);
+  const hasTick = (i: number): boolean => isShort || isEnd(i) || (beginsWideZone(i) && !isBesideEnd(i));
   const onLanes = (seconds: number): string => `${(100 * (seconds * SECOND - from)) / (to - from)}%`;
   const place = (i: number): string => `${(100 * Math.max(0, Math.min(last, i))) / last}%`;
   return (
@@ -59,15 +65,13 @@ export function ControlSlider({ player, disabled = false }: Props) {
             onFocus={() => player.warmUp()}
             onChange={({ target }) => void player.choose(target.valueAsNumber)}
           />
-          {values.map(({ value, tick }, i) =>
-            last < TICKS_MAX ||
-            i === 0 ||
-            i === last ||
-            (i < last - 1 && i > 1 && zones.some((zone) => zone.first === i && zone.last > i)) ? (
-              <small key={value} style={{ left: place(i) }} aria-hidden>
-                {last < TICKS_MAX && i < last ? value : tick}
-              </small>
-            ) : null,
+          {values.map(
+            ({ value, tick }, i) =>
+              hasTick(i) && (
+                <small key={value} style={{ left: place(i) }} aria-hidden>
+                  {isShort && i < last ? value : tick}
+                </small>
+              ),
           )}
         </div>
       </div>
@@ -85,11 +89,12 @@ export function ControlSlider({ player, disabled = false }: Props) {
 
 /** The stretches of the track that have one outcome. */
 function zonesOf({ script: { scenes } }: ScriptedStory, values: readonly ControlValue[]) {
-  const starts = [...values.keys()].filter((i) => !isEqual(scenes[i]?.title, scenes[i - 1]?.title));
+  const starts = [...values.keys()].filter((i) => values[i]?.outcome !== values[i - 1]?.outcome);
   return starts.map((first, i) => ({
     first,
     last: (starts[i + 1] ?? values.length) - 1,
     tone: present(values[first], "a value").tone,
+    outcome: present(values[first], "a value").outcome,
     title: present(scenes[first], "a scene").title,
   }));
 }

@@ -53,8 +53,9 @@ describe.each(LESSONS)("$id", (story) => {
       const [title = "", count] = textsIn(faces.tally);
       const [, id, term] = /^Votes for (n\d).*term (\d+)$/.exec(title) ?? [];
       const own = serversAt(replay, at).find((one) => one.id === id && one.term === Number(term));
-      if (own?.role === "candidate") expect(count).toMatch(new RegExp(`^${own.votes} of`));
-      if (own?.role === "leader") expect(textsIn(faces.tally)).toContain("· elected");
+      const isElected = textsIn(faces.tally).includes("· elected");
+      if (own?.role === "candidate" && !count?.startsWith(`${own.votes} of`)) defects.add(`${count} at ${at}`);
+      if (own !== undefined && isElected !== (own.role === "leader")) defects.add(`the result at ${at}`);
       tallies += Number(own !== undefined);
       for (const room of ROOMS) {
         const picture = pictureOf(player, room);
@@ -63,7 +64,7 @@ describe.each(LESSONS)("$id", (story) => {
       }
     }
     expect([...defects]).toEqual([]);
-    if (story.id === "first-election") expect(tallies).toBeGreaterThan(0);
+    expect(tallies).toBeGreaterThanOrEqual(story.id === "first-election" ? 1 : 0);
   });
 });
 

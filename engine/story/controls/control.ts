@@ -6,7 +6,7 @@ import { type Fact, firstAt } from "../facts.ts";
 import type { Replay } from "../replay.ts";
 import type { ControlValue, Downtimes, Localized, Plot, StoryScene, StoryScript } from "../story-data.ts";
 
-export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show"> {
+export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show" | "hides"> {
   readonly name: string;
   /** The id of the story that offers the slider. */
   readonly story: string;
@@ -38,6 +38,8 @@ export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<St
 export interface ControlOutcome extends Pick<ControlValue, "tone"> {
   /** A few words, which are the same for all values with the same outcome. They label that part of the track. */
   readonly verdict: Localized;
+  /** Tells apart two verdicts of one tone. Default: the tone. */
+  readonly tag?: string;
   readonly text: Localized;
   /** What the verdict and the text state about the run. */
   readonly claims: readonly SceneClaim[];

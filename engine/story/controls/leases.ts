@@ -78,6 +78,7 @@ export const PAUSE: Control = {
     if (expiry !== null && expiry <= resumed)
       return {
         tone: "warn",
+        tag: "near-miss",
         verdict: ["A near miss", "侥幸躲过"],
         text: [
           "A’s lease has expired, but its write happens to arrive before B’s. Only a pause under 10 s is safe.",

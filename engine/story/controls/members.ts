@@ -7,6 +7,7 @@ import { stepsOf } from "../cases.ts";
 import { never } from "../claims.ts";
 import { all, firstAt } from "../facts.ts";
 import { confirmed, copies, down } from "../scripts/facts.ts";
+import { IN_PICTURE } from "../scripts/raft/parts.ts";
 import { type Control, type ControlOutcome, range } from "./control.ts";
 
 const ROUND_MS = 100;
@@ -24,10 +25,11 @@ export const MEMBERS: Control = {
   tones: { 1: "bad", 3: "good", 4: "warn", 5: "good", 6: "warn", 7: "good" },
   unit: "",
   speed: 0.05,
-  show: "servers",
+  show: "stack",
   from: 0.08,
   label: (value) => [`A cluster of ${value} ${value === 1 ? "member" : "members"}`, `集群有 ${value} 个成员`],
   plot: (value) => ({
+    ...IN_PICTURE,
     spec: cluster(1, { members: value, ...STEADY }),
     startsAt: 0,
     steps: stepsOf([

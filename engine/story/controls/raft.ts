@@ -10,6 +10,7 @@ import { all, firstAt } from "../facts.ts";
 import { runFailover, TIMEOUT_MIN_MS } from "../failover.ts";
 import { DOWNTIME_MAX_MS, medianTrial, TRIALS } from "../failover-limits.ts";
 import { confirmed, copies, down, HAS_LEADER } from "../scripts/facts.ts";
+import { IN_PICTURE, RING_ALONE } from "../scripts/raft/parts.ts";
 import type { Downtime, Downtimes } from "../story-data.ts";
 import { type Control, type ControlOutcome, range } from "./control.ts";
 
@@ -22,11 +23,12 @@ export const CRASHES: Control = {
   tones: { 0: "good", 3: "bad" },
   unit: "",
   speed: 0.05,
-  show: "servers",
+  show: "stack",
   from: 0.38,
   label: (value) => [`${value} of 5 members ${value === 1 ? "has" : "have"} crashed`, `5 台中有 ${value} 台宕机`],
   // With this seed, n5 leads.
   plot: (value) => ({
+    ...IN_PICTURE,
     spec: cluster(7, { members: 5 }),
     startsAt: 0,
     steps: stepsOf([...[N1, N2, N3, N4].slice(0, value).map((id) => crash(400, id)), write(410, "a", N5)]),
@@ -78,7 +80,7 @@ export const ELECTION_TIMEOUT: Control = {
   tones: { 150: "bad", 155: "good" },
   unit: "ms",
   speed: 0.1,
-  show: "servers",
+  ...RING_ALONE,
   from: 0.25,
   measure: downtimesAt,
   label: (value) =>

@@ -10,10 +10,11 @@ import { controlStoryId, type RecordedControl, type ScriptedStory, type StorySce
 import { type Control, declaredTone, tickOf } from "./control.ts";
 
 export function recordControl(control: Control, { script }: ScriptedStory, replayOf: ReplaySource): ScriptedStory {
-  const { name, story, question, values, timeOf, measure, speed, staging, show, from = 0 } = control;
+  const { name, story, question, values, timeOf, measure, speed, staging, show, hides, from = 0 } = control;
   const runs = values.map((value) => {
     const plot = control.plot(value);
-    return { value, plot, label: control.label(value), ...control.outcome(replayOf(plot), value) };
+    const outcome = control.outcome(replayOf(plot), value);
+    return { value, plot, label: control.label(value), tag: outcome.tone, ...outcome };
   });
   for (const { value, tone } of runs)
     if (tone !== declaredTone(control, value))
@@ -31,6 +32,7 @@ export function recordControl(control: Control, { script }: ScriptedStory, repla
       claims: [...claims, never({ is: "acted" })],
       still: at / SECOND,
       show,
+      ...(hides && { hides }),
       // A chapter ends with its replay at the latest.
       until: Math.ceil(Math.max(...runs.map(({ plot }) => plot.endsAt))) + 1,
     }),
@@ -39,13 +41,14 @@ export function recordControl(control: Control, { script }: ScriptedStory, repla
     name,
     story,
     initial,
-    values: runs.map(({ value, label, tone, verdict }, i) => ({
+    values: runs.map(({ value, label, tone, tag }, i) => ({
       value,
       label,
       tick: tickOf(control, value),
       tone,
+      outcome: tag,
       // A talk stops at both ends, at the initial value, and on each side of a change of outcome.
-      isStop: i === initial || [runs[i - 1], runs[i + 1]].some((other) => other?.verdict[0] !== verdict[0]),
+      isStop: i === initial || [runs[i - 1], runs[i + 1]].some((other) => other?.tag !== tag),
     })),
     ...(timeOf && { extent: [timeOf(first), timeOf(last)] }),
     ...(measure && { downtimes: measure(control.initial) }),

@@ -47,6 +47,7 @@ export const SHORTEST_LEASE: Control = {
     if (granted > value)
       return {
         tone: "bad",
+        tag: "below-minimum",
         verdict: ["Below the minimum", "低于下限"],
         text: [
           `etcd grants ${granted} s instead. Its minimum is 1.5 times the election timeout of 1 s, rounded up.`,

@@ -93,16 +93,6 @@ export function storeAt<Name extends keyof StoreReplay>(
   return list.filter((item) => item.at <= at);
 }
 
-/**
- * The time left on a lease. Null if the lease has ended or no leader is counting it down.
- *
- * @param id default: the lease that changed last
- */
-export function leaseLeft({ store }: Replay, at: Micros, id?: string): Micros | null {
-  const last = store?.leases.findLast((lease) => lease.at <= at && lease.id === (id ?? lease.id));
-  return last === undefined || last.left === null ? null : Math.max(0, last.at + last.left - at);
-}
-
 function lastChange(replay: Replay, at: Micros, key: string): StoreReplay["changes"][number] | undefined {
   return storeAt(replay, "changes", at).findLast((change) => (change.full ?? change).key === key);
 }

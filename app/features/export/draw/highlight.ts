@@ -1,5 +1,4 @@
 /** Outlines the part of the stage that a caption points at. */
-import type { Staging } from "../../../../engine/replay.ts";
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
@@ -7,9 +6,6 @@ import type { DrawStyle } from "./style.ts";
 export interface StageFrame extends ReplayFrame {
   /** One of `highlightsOf(replay)`. */
   readonly highlight: string | undefined;
-  /** See `Staging`. */
-  readonly paperNames?: readonly string[] | undefined;
-  readonly detail?: Staging["detail"];
 }
 
 /** Draws nothing unless `name` is the frame's highlight. */

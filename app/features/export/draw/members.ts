@@ -4,7 +4,7 @@ import { cellOf, path, type Rect, rect, type Shapes, stroke, tag } from "../../.
 import { memberModel } from "../../../views/stage/cluster/model.ts";
 import { INSIDE_MESSAGES } from "../../../views/stage/member/messages.ts";
 import { insideModel, isSettled, type PartModel } from "../../../views/stage/member/model.ts";
-import { transcriptModel } from "../../../views/story/stage/cluster/models.ts";
+import { transcriptModel } from "../../../views/story/stage/members/transcript.ts";
 import { busiestAt, replayFacts, rowOf } from "../../../views/story/stage/members/model.ts";
 import { clientTraffic, type Wire, wiresOf } from "../../../views/story/stage/members/wires.ts";
 import type { ImageFrame } from "./frame.ts";

@@ -25,8 +25,7 @@ const FACTS_HEIGHT = 44;
 /** Below this width the cards are stacked. */
 const ROW_WIDTH_MIN = 500;
 
-/** @param hasRing whether the image also has the servers' ring */
-export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect, hasRing: boolean): Shapes {
+export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
   const programs = programsAt(moment.replay, moment.at);
   const isWide = box.width >= ROW_WIDTH_MIN;
   const isCrowd = programs.length > CARDS_MAX;
@@ -36,7 +35,7 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect, ha
     cellOf(cards, i, columns, Math.ceil(programs.length / columns), isWide && !isCrowd ? 20 : 6);
   const { highlight, replay } = moment;
   // A narrow image has room for two facts, so the servers are there only if a caption points at one of them.
-  const hasServers = !hasRing && (isWide || replay.servers.some(({ id }) => id === highlight));
+  const hasServers = isWide || replay.servers.some(({ id }) => id === highlight);
   const facts = factsOf(style, moment).slice(0, hasServers && !isWide ? 1 : 2);
   const serversWidth = hasServers
     ? Math.min(box.width * 0.55, replay.servers.length * (replay.servers.length > 5 ? 50 : 74))

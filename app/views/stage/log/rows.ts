@@ -1,23 +1,19 @@
-/** Builds the log grid's rows from a view, with a note on each follower whose log differs from the leader's. */
+/** Builds the logs' rows from a view, with a note on each follower whose log differs from the leader's. */
 import {
-  isDown,
   linked,
   LOG_WINDOW,
   type LogView,
   type MemberView,
   type Micros,
   placeIn,
-  type ProcessId,
   SECOND,
 } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { clusterOf, leaderId } from "../../../shared/view/facts.ts";
-import { memberModel } from "../cluster/model.ts";
+import { leaderId } from "../../../shared/view/facts.ts";
 import { type LogRow, logRow } from "./model.ts";
-import { STORY_MESSAGES } from "../words/messages.ts";
 
 const NOTES = defineMessages({
   en: {
@@ -54,32 +50,18 @@ export function isCutShort({ firstIndex, cells }: LogView): boolean {
   return firstIndex > 1 && cells.length >= LOG_WINDOW;
 }
 
-/**
- * @param first the first index on screen
- * @param restart gives the row of a crashed member a button
- */
-export function logRows(view: Mirror, language: Language, first: number, restart?: (id: ProcessId) => void): LogRow[] {
+/** @param first the first index on screen */
+export function logRows(view: Mirror, language: Language, first: number): LogRow[] {
   const notes = NOTES[language.lang];
   const members = view.memberIds.flatMap((id) => view.members.get(id) ?? []);
   const leader = members.find(({ id }) => id === leaderId(view));
   return members.map((member): LogRow => {
-    const { id, liveness } = member;
+    const { id } = member;
     const log = view.logs.get(id) ?? { firstIndex: 1, cells: [] };
     const isTracked = leader?.conf && leader.id !== id && placeIn(leader.conf, id) !== "outside";
     const progress = isTracked ? leader.progress?.[id] : undefined;
-    return logRow(
-      member,
-      log,
-      { first, lang: language.lang },
-      {
-        status: memberModel(member, clusterOf(view), STORY_MESSAGES[language.lang]).role,
-        hasSnapshot: !isCutShort(log),
-        fields: [progress?.match, progress?.next].map((index) => ({ text: String(index ?? "–") })),
-        note: noteOn(member, leader, view, notes) ?? undefined,
-        ...(isDown(liveness) &&
-          restart && { action: { label: language.text("command.restart"), run: () => restart(id) } }),
-      },
-    );
+    const note = noteOn(member, leader, view, notes) ?? undefined;
+    return logRow(member, log, { first, lang: language.lang }, { hasSnapshot: !isCutShort(log), progress, note });
   });
 }
 

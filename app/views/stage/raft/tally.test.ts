@@ -74,14 +74,13 @@ it("an election that CheckQuorum made the voters ignore is still explained durin
 
 it("the log's rows say why they differ from the leader's, and what a repair overwrote", async () => {
   const rowOfN5 = async (...steps: readonly (Command | number)[]) =>
-    logRows((await play(...steps)).view, languageOf("en"), 1, () => {}).find(({ id }) => id === N5);
+    logRows((await play(...steps)).view, languageOf("en"), 1).find(({ id }) => id === N5);
   const links = linksOf(N5, ids("n1 n2 n3 n4"));
   const isolate = [{ type: "write", client: C1, member: N5, value: "x=1" }, { type: "cut", links }, 2_000] as const;
   expect(await rowOfN5(...isolate)).toMatchObject({
     note: expect.stringMatching(/^conflicts with n[1-4]$/),
-    fields: [{ text: "0" }, { text: "2" }],
+    progress: { match: 0, next: 2 },
   });
-  expect((await rowOfN5(...isolate, { type: "crash", process: N5 }, 2_001))?.action?.label).toBe("Restart");
   expect((await rowOfN5(...isolate, { type: "mend", links }, 3_500))?.note).toMatch(/was x=1$/);
 });
 

@@ -4,19 +4,18 @@ import { changeSpans, extent } from "./axis.ts";
 import { SideCard } from "./card.tsx";
 import { Columns } from "./columns.tsx";
 import { GRID_MESSAGES } from "./messages.ts";
-import { type Change, KEY_NUMBERS, type KeyRow, type StoreActions, type StoreModel } from "./model.ts";
+import { type Change, type KeyRow, type StoreActions, type StoreModel } from "./model.ts";
 import css from "./store.module.css";
 
 export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly model: StoreModel }) {
   const messages = useMessages(GRID_MESSAGES);
-  const rowsPerKey = model.hasNumbers ? 1 + KEY_NUMBERS.length : 1;
   return (
     <table aria-label={messages.keys}>
       <Columns headings={[messages.keys, messages.values, messages.leases]} />
       {model.groups.map(({ id, kind, keys, side, placeholder, isNext = false }) => {
         const sideCell = (
           <td
-            rowSpan={Math.max(1, keys.length * rowsPerKey)}
+            rowSpan={Math.max(1, keys.length)}
             className={css["side"]}
             data-marked={model.marks?.lease.has(id) ? "" : undefined}
           >
@@ -34,7 +33,7 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
                 {sideCell}
               </tr>
             ) : null}
-            {keys.flatMap((key, i) => [
+            {keys.map((key, i) => (
               <tr key={key.id} data-key={key.id} data-state={key.changes.at(-1)?.type ?? "future"}>
                 <th scope="row">
                   {onKey === undefined ? (
@@ -60,9 +59,8 @@ export function KeyTable({ model, onKey, onCard }: StoreActions & { readonly mod
                 </th>
                 <Values row={key} model={model} isNext={isNext} />
                 {i === 0 ? sideCell : null}
-              </tr>,
-              model.hasNumbers && <Numbers key={`${key.id} numbers`} row={key} model={model} />,
-            ])}
+              </tr>
+            ))}
           </tbody>
         );
       })}
@@ -107,23 +105,4 @@ function Values({ row: { changes }, model, isNext }: ValuesProps) {
       </div>
     </td>
   );
-}
-
-/** A row for each of the key's three numbers, with its value under each put. */
-function Numbers({ row, model }: Omit<ValuesProps, "isNext">) {
-  const puts = changeSpans(row.changes, model).filter(({ change }) => change.type === "put");
-  return KEY_NUMBERS.map(([name, field]) => (
-    <tr key={name} className={css["keyNumber"]} data-number={`${row.id} ${name}`}>
-      <th scope="row">{name}</th>
-      <td>
-        <div className={css["track"]}>
-          {puts.map(({ change, style, isCurrent }) => (
-            <span key={change.revision} style={{ left: style.left }} data-current={isCurrent ? "" : undefined}>
-              {change[field]}
-            </span>
-          ))}
-        </div>
-      </td>
-    </tr>
-  ));
 }

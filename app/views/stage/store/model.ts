@@ -7,8 +7,6 @@ export interface StoreModel {
   readonly axis: RevisionAxis;
   readonly groups: readonly KeyGroup[];
   readonly watches: readonly WatchRow[];
-  /** Under each key stand the `create_revision`, `mod_revision` and `version` of its puts. */
-  readonly hasNumbers?: boolean;
   /** The keys and leases that the user follows. */
   readonly marks?: Readonly<Record<"key" | "lease", ReadonlySet<string>>> | undefined;
 }
@@ -26,13 +24,6 @@ export interface RevisionAxis {
 }
 
 export type Change = Pick<KeyChange, "type" | "revision" | "createRevision" | "version" | "value">;
-
-/** etcd's names for the three numbers of a key, with the field of a put that holds each. */
-export const KEY_NUMBERS = [
-  ["create_revision", "createRevision"],
-  ["mod_revision", "revision"],
-  ["version", "version"],
-] as const;
 
 export interface KeyRow {
   readonly id: string;

@@ -35,7 +35,6 @@ export function StoreGrid({ model, search, pager, keysNote, watchesNote, scrolle
     <div
       className={css["store"]}
       // With `:has()` in its place, every new row would restyle all the others.
-      data-numbers={model.hasNumbers ? "" : undefined}
       data-narrow={isNarrow ? "" : undefined}
       style={{ "--name": widths.name, "--next": widths.next, "--side": widths.side }}
     >

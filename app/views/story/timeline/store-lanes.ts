@@ -10,7 +10,7 @@ import {
 } from "../../../../engine/replay.ts";
 import { shorten } from "../../../shared/shorten.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
-import { isSinglePut, rankedKeys } from "../stage/cluster/store-model.ts";
+import { isSinglePut, rankedKeys } from "./store-keys.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { leaseFill } from "../../stage/timeline/bands.ts";
 import type { TimelineLane } from "../../stage/timeline/lanes.ts";

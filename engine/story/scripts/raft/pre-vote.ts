@@ -67,8 +67,8 @@ export const PRE_VOTE: ScriptedStory = {
         when: { is: "follows", who: N1 },
         title: ["A healthy leader steps down.", "好好的领导者退位了。"],
         text: [
-          "Nothing was wrong with n1. No data is lost, but nobody can write until the election is over.",
-          "n1 没有任何问题。数据不会丢，但选举结束之前谁也写不了。",
+          "Nothing was wrong with n1, and yet n3 leads now. No data is lost, but nobody could write during the election.",
+          "n1 没有任何问题，现在却换成 n3 领导。数据没有丢，但选举期间谁也写不了。",
         ],
         claims: [{ is: "leaderless" }, { is: "leads", who: N3, term: 7 }, always(runs(N1)), always(QUORUM)],
         ...RING_ALONE,

@@ -4,11 +4,19 @@ import { layoutOf } from "../picture/layout.ts";
 import { HIDDEN, withRaft } from "../picture/scene.ts";
 import { raftContent } from "../picture/scene-content.ts";
 import { replayedCause, type SceneMaker } from "../replayed-scene.ts";
-import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
+import {
+  byLastCommand,
+  terminalCounts,
+  terminalLayout,
+  type TerminalScene,
+  terminalSceneOf,
+} from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
 import { lessonHops } from "./calls.ts";
-import { lessonOf } from "./lesson.ts";
+import { type Lesson, lessonOf } from "./lesson.ts";
+import { looseHops } from "./loose-hops.ts";
 import { consoleLayout, isCramped, lanesLayout, withoutStore } from "./low-rooms.ts";
+import { memberValues } from "./member-values.ts";
 import { revisionTable } from "./revision-table.ts";
 
 /** The scenes of a run on etcd without lock clients. */
@@ -18,13 +26,15 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const lesson = lessonOf(moment, cause);
   const store = present(view.etcd, "a store");
   const [last] = byLastCommand(store);
+  const { isChallenge } = lesson.staging;
   const hasTable = lesson.staging.detail === "revision-table" || lesson.staging.detail === "key-numbers";
   const counts = { ...terminalCounts(view.memberIds.length), ...lessonFooters(lesson, room.width) };
   const parts = { view, model, language, ruler };
   const lowest = { ...room, height: moment.lowest ?? room.height };
   // Stacked above and below the lanes, a high table and its terminal would leave each other too little room.
   const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layoutOf(lowest, counts).isSide;
-  const isLow = moment.scene !== undefined && (isCrowded || isCramped(lowest, counts));
+  // The player of a challenge needs all the layers, also if they are small.
+  const isLow = moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, counts));
   // That lesson dims Raft in all of its own scenes, so any other one tells of a reader's fault.
   const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
   if (isLow && isAboutLogs) {
@@ -34,13 +44,22 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const latest = terminalsOf(store).find(({ id }) => id === last);
   const layout = isLow
     ? consoleLayout(room, counts)
-    : hasTable
+    : hasTable || isChallenge
       ? layoutOf(room, counts)
       : terminalLayout(room, view, latest);
+  // The player of a challenge steps from one message to the next, and must see each.
+  const stepped = isChallenge && !moment.playing ? looseHops(moment.replay, view, language.lang) : [];
   const options = isLow
     ? { ...cause.options, chain: null, hops: [] }
-    : { ...cause.options, hops: lessonHops(lesson, cause, language.lang) };
+    : { ...cause.options, hops: [...lessonHops(lesson, cause, language.lang), ...stepped] };
   const whole = terminalSceneOf({ ...parts, layout }, store, options);
   const scene = isLow ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } } : whole;
-  return { scene: hasTable ? { ...scene, table: revisionTable(lesson, scene) } : scene, incident };
+  const table = hasTable ? revisionTable(lesson, scene) : isChallenge && challengeTable(lesson, scene);
+  return { scene: table ? { ...scene, table } : scene, incident };
 };
+
+/** A challenge about one leased key has its lease's bar, and one about a few values has each member's. */
+function challengeTable(lesson: Lesson, scene: TerminalScene): TerminalScene["table"] | null {
+  const { keys, leases } = present(scene.view.etcd, "a store");
+  return leases.size === 1 && keys.size <= 1 ? revisionTable(lesson, scene) : memberValues(scene);
+}

@@ -1,4 +1,5 @@
 /** While the run is paused, each message in flight is a dot on its link or wire, and can be held or dropped. */
+import { tablesOf } from "../../../../../engine/index.ts";
 import { moveFocus } from "../../../../shared/ui/focus.ts";
 import { laneIds } from "../../../../shared/view/facts.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
@@ -13,14 +14,14 @@ const CLEARANCE = 14;
 
 export function Flights({ scene, controls }: PictureProps) {
   if (controls === undefined) return null;
-  const { view, layout } = scene;
+  const { view, layout, model } = scene;
   const insetAt = (id: string): number => CLEARANCE + (laneIds(view).some((one) => one === id) ? layout.radius : 0);
-  const tokens = view.register === null || controls.flights.length === 0 ? [] : tokenFaces(scene, false);
+  const tokens = model.tokensAreMessages && controls.flights.length > 0 ? tokenFaces(scene, false) : [];
   const placed = controls.flights.flatMap((flight) => {
     const { from, to, sentAt, arrivesAt, heldAt } = flight;
-    // On the Raft page, a message that has a token is not drawn a second time. Its button lies on the token.
+    // A message that has a token is not drawn a second time. Its button lies on the token.
     const token = tokens.find(({ id }) => {
-      const leg = view.register?.legs.get(id);
+      const leg = tablesOf(view)?.legs.get(id);
       return leg?.from === from && leg.to === to && leg.start === sentAt && leg.end === arrivesAt;
     });
     if (token !== undefined) return { flight, point: centreOf(token.box), isOnToken: true };

@@ -28,7 +28,7 @@ export function logContents(
   const { lang } = language;
   const messages = PICTURE_MESSAGES[lang];
   return logRows(view, language, first).map((row): LogContent => {
-    const { before, entries, markerAt } = rowLayout({ first, columns, fields: [], rows: [] }, row);
+    const { before, entries, markerAt } = rowLayout(first, columns, row);
     const applied = view.members.get(row.id)?.applied ?? 0;
     const cells = entries.map((cell): CellContent => {
       const { index, term } = cell;

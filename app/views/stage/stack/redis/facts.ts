@@ -103,10 +103,15 @@ export function failoverObstacle(view: Mirror): "alone" | "noSentinel" | "noRepl
   const sentinel = sentinelOf(view);
   if (view.memberIds.length === 1) return "alone";
   if (sentinel?.liveness !== "running") return "noSentinel";
+  const primary = primaryOf(view);
+  const isReached = (id: ProcessId): boolean => isRunning(view, id) && linked(view.cuts, sentinel.id, id);
+  // A primary that has been demoted counts as a replica, but cannot replace itself.
+  const successors = serversAs(view, "replica").filter((id) => id !== primary && isReached(id));
+  if (successors.length === 0) return "noReplica";
+  // Until its first failover, the sentinel watches the first server.
   const watched = sentinel.primary ?? view.memberIds[0];
-  const reached = serversAs(view, "replica").filter((id) => isRunning(view, id) && linked(view.cuts, sentinel.id, id));
-  if (reached.every((id) => id === primaryOf(view))) return "noReplica";
-  return watched === primaryOf(view) ? null : "misinformed";
+  if (watched !== primary) return "misinformed";
+  return null;
 }
 
 /** What is wrong with the primary, if anything. */

@@ -86,8 +86,7 @@ export function withRingNotes(
 
 /** A label stands before its member's note. Without room for both, only a warning takes its place. */
 export function labelled(label: string, note: Wordings, tone: Tone): Wordings {
-  // A label such as "S5" would run into a number.
-  const joined = note.map((text) => `${label}${/^\d/.test(text) ? ":" : ""} ${text}`);
+  const joined = note.map((text) => `${label} ${text}`);
   return label === "" ? note : [...joined, ...(tone === "danger" ? note : []), label];
 }
 

@@ -11,7 +11,7 @@ import { column, placeIn, row, words } from "../picture/pieces.ts";
 import { laneAt } from "../picture/routes.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
 import type { Type, Wordings } from "../picture/text-fit.ts";
-import { BOTH_INDEXES, type FollowerIndex, indexKey, indexSigns, type IndexValue, inFields } from "./index-marks.ts";
+import { type FollowerIndex, indexKey, indexSigns, type IndexValue, inFields } from "./index-marks.ts";
 import { type RegisterLayout, ROW_NAME, sizeAt } from "./layout.ts";
 import { REGISTER_MESSAGES } from "./messages.ts";
 
@@ -41,17 +41,14 @@ export function withRows(
   const rows = logRows(view, language, first);
   return faces.map((face, lane) => {
     const { box, tail } = laneAt(layout, lane);
-    const { fields, note = standingOf(scene, face.id) } = present(rows[lane], "a row");
+    const { progress, note = standingOf(scene, face.id) } = present(rows[lane], "a row");
     const { filled } = present(logs[lane], "a log");
     const countEnd = face.count ? face.count.box.x + face.count.box.width : 0;
     const taken = Math.max(filled, (reach?.(face.id) ?? 0) - first + 1);
     const x = Math.max(countEnd, layout.log.x + taken * layout.log.pitch + 6);
     // A copy on its way is seen to travel.
     const wordings = remarks?.get(face.id) ?? (isReceiving(view, face.id) ? [] : [note]);
-    const values = indexes.flatMap((name): IndexValue[] => {
-      const index = Number(fields[BOTH_INDEXES.indexOf(name)]?.text);
-      return Number.isNaN(index) ? [] : [[name, index]];
-    });
+    const values = progress ? indexes.map((name): IndexValue => [name, progress[name]]) : [];
     const hasNumbers = tail.width > 0 && countEnd <= tail.x;
     const numbers = hasNumbers ? values.map(([, index]) => words(ruler, String(index), SMALL, "ink")) : [];
     const room = tail.x - x + (remarks && values.length === 0 ? tail.width : 0);

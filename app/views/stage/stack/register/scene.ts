@@ -1,9 +1,8 @@
 /** One moment of Raft's own picture. */
 import { labelOf, type Labels } from "../../../../shared/link/labels.ts";
 import { shorten } from "../../../../shared/shorten.ts";
-import { isTyped } from "../../../../shared/view/entries.ts";
+import { cellAt, isTyped } from "../../../../shared/view/entries.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { RAFT_MESSAGES } from "../../raft/messages.ts";
 import type { CellContent, LogContent, MemberContent } from "../picture/content.ts";
 import { LOW_BELOW } from "../picture/faces/cell.ts";
 import { wireContents } from "../picture/link-content.ts";
@@ -90,16 +89,16 @@ export function withCallers(content: SceneContent, callers: readonly ClientFace[
   return { ...content, places, wires: wireContents(view, places, layout, idle) };
 }
 
-/** Turns the faces of lanes into those of a ring with its rows. */
+/** A ring's faces are those of the lanes, with its own notes, rows and heading. The staircase keeps its lanes and its notes. */
 export function asRing(content: SceneContent, layout: RegisterLayout, raft: RaftFaces, rows: RowOptions): RaftFaces {
-  const own = {
-    ...raft,
-    lanes: { marks: layout.lines ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks },
-    origins: { marks: rowsHeadMarks(content, layout, rows.indexes) },
-    members: layout.lines ? withRingNotes(content, raft, layout.ringEnd, rows.labels) : raft.members,
-    logs: withRows(content, layout, raft.logs, rows),
-  };
-  return { ...own, signs: { marks: [...slowLinksFace(content, own).marks, ...raft.signs.marks] } };
+  const isRing = layout.lines !== undefined;
+  const lanes = isRing ? [...sideMarks(content), ...raft.lanes.marks.map(asRow)] : raft.lanes.marks;
+  const members = isRing ? withRingNotes(content, raft, layout.ringEnd, rows.labels) : raft.members;
+  const logs = withRows(content, layout, raft.logs, rows);
+  const heading = rowsHeadMarks(content, layout, rows.indexes);
+  const placed = { ...raft, lanes: { marks: lanes }, members, logs, origins: { marks: heading } };
+  // The labels of slow links take whatever room the rest has left.
+  return { ...placed, signs: { marks: [...slowLinksFace(content, placed).marks, ...raft.signs.marks] } };
 }
 
 export function withLabel(member: MemberContent, label: string): MemberContent {
@@ -109,13 +108,14 @@ export function withLabel(member: MemberContent, label: string): MemberContent {
 }
 
 /** A given entry has no value but its term, so that stands in the value's place. A small cell has only the number. */
-function asExercise(log: LogContent, { layout, language: { lang } }: Moment): LogContent {
+function asExercise(log: LogContent, { view, layout, language: { lang } }: Moment): LogContent {
   const { width, height } = layout.log.cell;
   const isNarrow = width < WORD_FROM;
   const verb = isNarrow || height < LOW_BELOW ? [] : REGISTER_MESSAGES[lang].termWord;
   const cells = log.cells.map((cell): CellContent => {
-    if (isTyped({ term: cell.term, label: cell.name })) return { ...cell, verb, name: String(cell.term) };
-    const isCut = cell.name === RAFT_MESSAGES[lang].noOp && isNarrow;
+    const entry = cellAt(view.logs.get(log.id), cell.index);
+    if (entry !== undefined && isTyped(entry)) return { ...cell, verb, name: String(cell.term) };
+    const isCut = entry?.kind === "no-op" && isNarrow;
     return isCut ? { ...cell, name: "", glyph: "crown" } : cell;
   });
   return { ...log, cells };

@@ -44,6 +44,7 @@ export const registerStack: StackSystem = (view, language, { followed = null } =
     steps: chain === null ? [] : registerSteps(chain, view, language),
     nameOf: clientName,
     tokenOf: (hop, legs) => registerToken(lang, hop, legs),
+    tokensAreMessages: true,
     renewedAt: () => 0,
   };
 };

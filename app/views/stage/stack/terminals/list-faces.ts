@@ -22,6 +22,7 @@ import type { SceneContent } from "../picture/scene-content.ts";
 import type { Type } from "../picture/text-fit.ts";
 import { PANEL_RADIUS } from "./faces.ts";
 import { type KeyList, type Row, type RowContent, rowContent } from "./rows.ts";
+import type { TerminalScene } from "./scene.ts";
 
 /** Its own marks are the heading's. */
 export interface ListFace extends Face {
@@ -57,11 +58,12 @@ const LEASE = { seconds: 41.6, wordsRoom: 70, bar: 8, gap: 4.8, padding: 6.4 };
 const HEAD_WIDTH = { plain: 100, live: 290 };
 const GLYPHS: Partial<Record<Row["is"], GlyphName>> = { lease: "lease", watch: "eye", queue: "lock" };
 
-export function listFace(scene: SceneContent): ListFace {
+export function listFace(scene: SceneContent & Pick<TerminalScene, "table">): ListFace {
   const { layout, language, model, hasControls } = scene;
   const head = layout.heads.store;
   const box = boxAt(layout.keys, 0);
-  const { marks, rest } = headingOf(scene, PICTURE_MESSAGES[language.lang].storeOf(model.store.member ?? ""), head);
+  const title = scene.table?.title ?? PICTURE_MESSAGES[language.lang].storeOf(model.store.member ?? "");
+  const { marks, rest } = headingOf(scene, title, head);
   return {
     marks,
     menus: rest,

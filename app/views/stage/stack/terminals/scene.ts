@@ -38,8 +38,8 @@ import { TERMINAL_MESSAGES } from "./messages.ts";
 export interface TerminalScene extends Scene {
   /** It lies over Raft, and under the trail's numbers. */
   readonly console: ConsoleFace;
-  /** A lesson's table of revisions, which takes the place of the list's rows. */
-  readonly table?: Face;
+  /** A lesson's table, which takes the place of the list's rows. With a title, it is about more than one store. */
+  readonly table?: Face & { readonly title?: string };
 }
 
 export interface TerminalOptions extends SceneOptions {

@@ -53,14 +53,12 @@ export function stillList(scene: TerminalScene, keyCount: number): readonly Face
   const { layout, language, ruler } = scene;
   if (scene.table) return [listFace(scene), scene.table];
   const list = keyListOf(scene);
-  const { rows, sought, keys } = list;
+  const { rows } = list;
   const places = Math.floor((boxAt(layout.keys, 0).height - LIST_PADDING) / ROW_HEIGHT);
-  const kept = [...keys.values()].filter(({ changes }) => changes.at(-1)?.type === "put").length;
-  const unkept = keys.size >= KEYS_SHOWN ? Math.max(0, keyCount - kept) : 0;
-  const count = rows.length > places || unkept > 0 ? places - 1 : places;
-  const first = clamp((sought?.index ?? 0) - count + 1, 0, Math.max(0, rows.length - count));
-  const shown = rows.slice(first, first + count);
-  const hidden = rows.filter((row) => row.is === "key" && !shown.includes(row)).length + unkept;
+  const unlisted = unlistedKeys(list, keyCount);
+  const needsLastLine = rows.length > places || unlisted > 0;
+  const shown = rowsUpToSought(list, needsLastLine ? places - 1 : places);
+  const hidden = rows.filter((row) => row.is === "key" && !shown.includes(row)).length + unlisted;
   const more = hidden > 0 ? PICTURE_MESSAGES[language.lang].moreKeys(hidden) : "";
   const note = words(ruler, rows.length === 0 ? TERMINAL_MESSAGES[language.lang].empty : more, ROW_TYPE, "ink-3");
   const last = rowBox(scene, shown.length);
@@ -69,4 +67,19 @@ export function stillList(scene: TerminalScene, keyCount: number): readonly Face
     ...shown.map((row, place) => rowFace(scene, list, row, place)),
     { marks: placeIn(note, { ...last, x: last.x + TEXT_INSET }, "start") },
   ];
+}
+
+type KeyList = ReturnType<typeof keyListOf>;
+
+/** A view that is full has dropped keys. This is the number of those that still exist. */
+function unlistedKeys({ keys }: KeyList, keyCount: number): number {
+  if (keys.size < KEYS_SHOWN) return 0;
+  const existing = [...keys.values()].filter(({ changes }) => changes.at(-1)?.type === "put");
+  return Math.max(0, keyCount - existing.length);
+}
+
+/** The first rows, or else those that end with the sought one. */
+function rowsUpToSought({ rows, sought }: KeyList, count: number): KeyList["rows"] {
+  const first = clamp((sought?.index ?? 0) - count + 1, 0, Math.max(0, rows.length - count));
+  return rows.slice(first, first + count);
 }

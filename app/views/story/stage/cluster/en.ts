@@ -1,6 +1,5 @@
 /** English strings for stories without lock clients: requests, partitions and etcd's store. */
 export const CLUSTER_EN = {
-  client: "client",
   write: (value: string) => `write “${value}”`,
   read: "read",
   outcomes: { pending: "waiting…", done: "OK", refused: "refused", unknown: "no answer" },
@@ -8,10 +7,6 @@ export const CLUSTER_EN = {
   noValue: "no value",
   console: "Console",
   way: { proposed: "in its log", durable: "on its disk", applied: "in its store" },
-  thePut: "The put is",
-  yes: "yes",
-  notYet: "not yet",
   deleted: "deleted",
-  moreKeys: (count: number) => `${count} more ${count === 1 ? "key" : "keys"}`,
   watcher: "watch",
 };

@@ -1,7 +1,6 @@
 import type { CLUSTER_EN } from "./en.ts";
 
 export const CLUSTER_ZH: typeof CLUSTER_EN = {
-  client: "客户端",
   write: (value) => `写入“${value}”`,
   read: "读取",
   outcomes: { pending: "等待中…", done: "成功", refused: "被拒绝", unknown: "没有回复" },
@@ -9,10 +8,6 @@ export const CLUSTER_ZH: typeof CLUSTER_EN = {
   noValue: "没有值",
   console: "控制台",
   way: { proposed: "写入日志", durable: "已落盘", applied: "写入存储" },
-  thePut: "这次 put",
-  yes: "是",
-  notYet: "还没有",
   deleted: "已删除",
-  moreKeys: (count) => `另有 ${count} 个键`,
   watcher: "监听",
 };

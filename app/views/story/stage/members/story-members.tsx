@@ -1,38 +1,41 @@
 /** A story's stage with opened members: all of them where there is room, and otherwise the one where the action is. */
 import { Fragment } from "react";
 import { clusterAt, type ServerSnapshot } from "../../../../../engine/replay.ts";
-import { useReplayFrame } from "../../../../playback/replay/use.ts";
+import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
 import { memberModel } from "../../../stage/cluster/model.ts";
+import { Transcript } from "../../../stage/console/transcript.tsx";
 import { MemberInside } from "../../../stage/member/member-inside.tsx";
 import { INSIDE_MESSAGES } from "../../../stage/member/messages.ts";
 import { insideModel } from "../../../stage/member/model.ts";
 import { useRoom } from "../../../stage/stack/use-room.ts";
 import { useStoryStrings } from "../../../stage/words/messages.ts";
-import { Console } from "../cluster/cluster-data.tsx";
-import { Server, Servers } from "../servers.tsx";
+import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { Server, ServerRow } from "../server-row.tsx";
 import { busiestAt, replayFacts, rowOf } from "./model.ts";
 import css from "./story-members.module.css";
+import { transcriptModel } from "./transcript.ts";
 import { clientTraffic, type Wire, wiresOf } from "./wires.ts";
 
 /** The room that each member of a row needs, in rem. */
 const MEMBER_WIDTH = 13.25;
-/** From this width on, the ring stands beside a member that is opened alone, because such a frame is not tall. */
+/** From this width on, the row of servers stands beside a member that is opened alone, because such a frame is not tall. */
 const BESIDE_WIDTH = 33;
 
 export function StoryMembers() {
   const { lang } = useStoryStrings();
   const moment = useReplayFrame();
   const { replay, at } = moment;
+  const sceneStart = useReplayState(({ chapter, scene }) => chapter.scenes[scene]?.from ?? 0);
   const [measure, { width }] = useRoom();
   const row = rowOf(replay, at);
   const isNarrow = width > 0 && width < MEMBER_WIDTH * row.length;
-  const ringPlace = width < BESIDE_WIDTH ? "above" : "beside";
+  const rowPlace = width < BESIDE_WIDTH ? "above" : "beside";
   const busiest = isNarrow ? busiestAt(replay, at) : undefined;
   const wires = wiresOf(row, moment, lang);
   return (
-    <div ref={measure} className={css["members"]} data-narrow={isNarrow ? ringPlace : undefined}>
+    <div ref={measure} className={css["members"]} data-narrow={isNarrow ? rowPlace : undefined}>
       <div className={css["console"]}>
-        <Console />
+        <Transcript model={transcriptModel(replay, at, sceneStart)} label={CLUSTER_MESSAGES[lang].console} />
       </div>
       {busiest === undefined ? (
         <div className={css["row"]}>
@@ -45,8 +48,8 @@ export function StoryMembers() {
         </div>
       ) : (
         <>
-          <div className={css["ring"]}>
-            <Servers open />
+          <div className={css["servers"]}>
+            <ServerRow />
           </div>
           <div className={css["row"]}>
             <OpenMember server={busiest} isAlone />
@@ -58,14 +61,14 @@ export function StoryMembers() {
   );
 }
 
-/** A member that is opened alone has its button in the ring. */
+/** A member that is opened alone has its button in the row of servers. */
 function OpenMember({ server, isAlone }: { readonly server: ServerSnapshot; readonly isAlone: boolean }) {
   const strings = useStoryStrings();
   const moment = useReplayFrame();
   const { replay, at } = moment;
   return (
     <MemberInside model={insideModel(replayFacts(server, replay, at), strings.lang)} isFlat={isAlone}>
-      {isAlone ? <b>{server.id}</b> : <Server server={server} small />}
+      {isAlone ? <b>{server.id}</b> : <Server server={server} />}
       <b>{memberModel(server, clusterAt(replay, at), strings).role}</b>
       <span className={css["traffic"]} aria-hidden>
         {clientTraffic(server, moment, strings.lang)}

@@ -4,6 +4,7 @@ import { textOf } from "./expand.ts";
 import { type Filtered, Unsupported } from "./filters/filter.ts";
 import { inputNeededBy, runFilter } from "./filters/index.ts";
 import { chainOf, type Job, nextSubstitution, pipeOf, Refused, unsupported } from "./job.ts";
+import { filtersByOldRule } from "./old-streaming.ts";
 import type { ShellParts } from "./parts.ts";
 import type { SimpleCommand } from "./syntax.ts";
 import type { OutputStream } from "./tools.ts";
@@ -139,14 +140,13 @@ export class Router {
   }
 
   #pipe(job: Job, depth: number, text: Bytes, toolJob: Job | null): void {
+    if (toolJob !== null && this.#pipedByOldRule(job, depth, text, toolJob)) return;
     const { live, captured } = this.state;
-    const filtered = toolJob && this.#streamedByAnyWord(job, text, toolJob);
     if (live?.depth === depth) {
       const input = live.input + text;
       if (toolJob !== null) this.#parts.values.made = 0;
       this.state.live = this.#feed(job, { ...live, input }, input.lastIndexOf("\n") + 1);
-    } else if (filtered !== null) this.#route(atLastStage(job), depth, "stdout", filtered, toolJob);
-    else if (depth === captured.length) this.state.printed += text;
+    } else if (depth === captured.length) this.state.printed += text;
     else this.#capture(depth, text);
   }
 
@@ -164,18 +164,15 @@ export class Router {
     return { ...live, ...left, code: code === NO_MATCH ? live.code : code };
   }
 
-  /** Without `streamsBySubcommand`, even a key named `lock` makes a command count as one that never ends. */
-  #streamedByAnyWord(job: Job, text: Bytes, toolJob: Job): Bytes | null {
-    const { rules, values } = this.#parts;
-    if (!rules.hasFilters || rules.streamsBySubcommand) return null;
-    const [source = [], ...filters] = pipeOf(job)
-      .slice(job.stage)
-      .map((simple) => values.previewOf(simple));
-    if (!source.some((word) => /^(?:watch|keep-alive|lock|elect)$/.test(word)) || !filters.every(wasStreamed))
-      return null;
-    values.made = 0;
-    return this.#orNotice(() => this.#filtered(filters, text, (error) => this.print(toolJob, "stderr", error, true)))
-      .stdout;
+  /** An older engine has no live pipe, and filters each piece of an endless command's output alone. False if it does not apply. */
+  #pipedByOldRule(job: Job, depth: number, text: Bytes, toolJob: Job): boolean {
+    const filters = filtersByOldRule(this.#parts, job);
+    if (filters === null) return false;
+    this.#parts.values.made = 0;
+    const onError = (error: Bytes): void => this.print(toolJob, "stderr", error, true);
+    const { stdout } = this.#orNotice(() => this.#filtered(filters, text, onError));
+    this.#route(atLastStage(job), depth, "stdout", stdout, toolJob);
+    return true;
   }
 
   #filtered(filters: LivePipe["filters"], input: Bytes, onError: (text: Bytes) => void): Filtered {
@@ -217,7 +214,3 @@ export class Router {
 const NO_MATCH = 1;
 
 const atLastStage = (job: Job): Job => ({ ...job, stage: pipeOf(job).length - 1 });
-
-const wasStreamed = ([name = "", ...args]: readonly string[]): boolean =>
-  /^(?:cut|awk|jq)$/.test(name) ||
-  (/^[ef]?grep$/.test(name) && !args.some((arg) => /^-[a-z]*[cqnm]|^--count/.test(arg)));

@@ -75,51 +75,76 @@ export function wordedSteps(
 }
 
 export function stepsFace(ruler: Ruler, steps: readonly Step[], look: StepsLook): StepsFace {
-  const { kind, size, room, firstRow = steps.length } = look;
+  const { size, firstRow = steps.length } = look;
   const hasTwoRows = firstRow < steps.length;
+  const parts = partsOf(ruler, steps, look);
+  const least = look.words === "all" && !hasTwoRows ? LEADING * size : diameterOf(size);
+  const height = Math.max(least, ...parts.map(({ said }) => said?.height ?? 0));
+  const rows = [
+    placedInRow(parts.slice(0, firstRow), height / 2, size),
+    placedInRow(parts.slice(firstRow), height / 2 + height + ROW_GAP, size),
+  ];
+  return {
+    width: Math.max(...rows.map(({ width }) => width)),
+    height: hasTwoRows ? 2 * height + ROW_GAP : height,
+    steps: rows.flatMap(({ faces }) => faces),
+  };
+}
+
+/** A step that has been measured, and has no place yet. */
+interface Part extends Step {
+  readonly isCurrent: boolean;
+  readonly number: Piece;
+  readonly said: Piece | null;
+}
+
+/** The room for one step's words beside so many numbers. */
+const roomBeside = ({ size, room }: StepsLook, numbers: number): number =>
+  room - numbers * (diameterOf(size) + GAPS.between * size) - (GAPS.beforeWords + GAPS.afterWords) * size;
+
+/** Beside a phone's buttons, the current step's words may need the room of the other numbers. */
+function needsWholeRow(ruler: Ruler, text: string, look: StepsLook, numbers: number): boolean {
+  const type: Type = { size: look.size, weight: 700 };
+  const room = roomBeside(look, numbers);
+  const lines = ruler.wrap(text, type, room);
+  return lines.length > 2 || lines.some((line) => ruler.roomFor(line, type) > room);
+}
+
+function partsOf(ruler: Ruler, steps: readonly Step[], look: StepsLook): Part[] {
+  const { kind, size } = look;
   const current = steps.find(({ state }) => state !== "done") ?? steps.at(-1);
-  const diameter = diameterOf(size);
-  const roomBeside = (numbers: number): number =>
-    room - numbers * (diameter + GAPS.between * size) - (GAPS.beforeWords + GAPS.afterWords) * size;
-  const currentLines = ruler.wrap(current?.text ?? "", { size, weight: 700 }, roomBeside(steps.length));
-  // Beside a phone's buttons, the current step's words may need the room of the other numbers.
-  const isAlone =
-    look.words === "current" &&
-    (currentLines.length > 2 ||
-      currentLines.some((line) => ruler.roomFor(line, { size, weight: 700 }) > roomBeside(steps.length)));
-  const wordsRoom = roomBeside(isAlone ? 1 : steps.length);
-  const parts = steps.flatMap((step, i) => {
-    if (isAlone && step !== current) return [];
+  const isAlone = look.words === "current" && needsWholeRow(ruler, current?.text ?? "", look, steps.length);
+  const room = roomBeside(look, isAlone ? 1 : steps.length);
+  const all = steps.map((step, i): Part => {
     const { state, text } = step;
+    const isCurrent = step === current;
     const hue = state === "stuck" || state === "failed" ? "danger-ink" : changesLeader(kind) ? "asking" : "cause";
-    const ink = step === current ? hue : state === "to-come" ? "ink-2" : "ink";
-    const hasWords = look.words === "all" || (look.words === "current" && step === current);
-    const type: Type = { size, weight: step === current ? 700 : 400 };
-    const said = hasWords ? words(ruler, text, type, ink, { room: wordsRoom, lines: 2, leading: 1 }) : null;
-    return { step, number: numberOf(ruler, i + 1, size, state === "to-come" ? null : hue, ink), said };
-  });
-  const height = Math.max(
-    look.words === "all" && !hasTwoRows ? LEADING * size : diameter,
-    ...parts.map(({ said }) => said?.height ?? 0),
-  );
-  let x = 0;
-  let width = 0;
-  const faces = parts.map(({ step, number, said }, i): StepFace => {
-    if (i === firstRow) x = 0;
-    const start = { x, y: height / 2 + (i < firstRow ? 0 : height + ROW_GAP) };
-    const { box } = figure(row(GAPS.beforeWords * size, number, said), start);
-    x += box.width + (GAPS.between + (said ? GAPS.afterWords : 0)) * size;
-    width = Math.max(width, x - GAPS.between * size);
+    const ink = isCurrent ? hue : state === "to-come" ? "ink-2" : "ink";
+    const hasWords = look.words === "all" || (look.words === "current" && isCurrent);
+    const type: Type = { size, weight: isCurrent ? 700 : 400 };
+    const said = hasWords ? words(ruler, text, type, ink, { room, lines: 2, leading: 1 }) : null;
     return {
-      state: step.state,
-      text: step.text,
-      isCurrent: step === current,
-      box,
-      marks: figure(number, start).marks,
-      words: said && figure(said, { ...start, x: start.x + diameter + GAPS.beforeWords * size }),
+      state,
+      text,
+      isCurrent,
+      number: numberOf(ruler, i + 1, size, state === "to-come" ? null : hue, ink),
+      said,
     };
   });
-  return { width, height: hasTwoRows ? 2 * height + ROW_GAP : height, steps: faces };
+  return isAlone ? all.filter(({ isCurrent }) => isCurrent) : all;
+}
+
+/** @param y of the row's middle line */
+function placedInRow(parts: readonly Part[], y: number, size: number): { faces: StepFace[]; width: number } {
+  let x = 0;
+  const faces = parts.map(({ number, said, ...step }): StepFace => {
+    const start = { x, y };
+    const { box } = figure(row(GAPS.beforeWords * size, number, said), start);
+    x += box.width + (GAPS.between + (said ? GAPS.afterWords : 0)) * size;
+    const worded = said && figure(said, { x: start.x + diameterOf(size) + GAPS.beforeWords * size, y });
+    return { ...step, box, marks: figure(number, start).marks, words: worded };
+  });
+  return { faces, width: Math.max(0, x - GAPS.between * size) };
 }
 
 /** @param fill null for a step that is still to come, whose number is hollow */

@@ -2,6 +2,7 @@
 import { clientName, type ClientView, type RegisterCall } from "../../../../../../engine/index.ts";
 import { isStale, type Replay } from "../../../../../../engine/replay.ts";
 import { shorten } from "../../../../../shared/shorten.ts";
+import type { Mirror } from "../../../../../shared/view/mirror.ts";
 import type { Box } from "../../picture/geometry.ts";
 import type { Mark, Paint } from "../../picture/marks.ts";
 import type { Moment } from "../../picture/moment.ts";
@@ -29,6 +30,16 @@ interface Line {
   readonly requests: readonly [string, string];
   readonly results: Wordings;
   readonly paint: Paint;
+}
+
+export const CARDS_MAX = 3;
+
+/** The clients that have asked last, in the order of their names. */
+export function latestCallers({ clientIds, clients }: Mirror): ClientView[] {
+  const askers = clientIds.flatMap((id) => clients.get(id) ?? []).filter(({ requests }) => requests.length > 0);
+  const askedAt = ({ requests }: ClientView): number => requests.at(-1)?.askedAt ?? 0;
+  const latest = askers.toSorted((a, b) => askedAt(b) - askedAt(a)).slice(0, CARDS_MAX);
+  return askers.filter((client) => latest.includes(client));
 }
 
 export function callsFace(moment: Moment, replay: Replay, client: ClientView, box: Box): ClientFace {

@@ -1,12 +1,5 @@
 /** The election that a scene is about, and what each member has to do with it. */
-import {
-  type Candidacy,
-  type Flight,
-  type Micros,
-  MS,
-  type ProcessId,
-  sidesOf,
-} from "../../../../../../engine/index.ts";
+import { type Candidacy, type Micros, MS, type ProcessId, sidesOf } from "../../../../../../engine/index.ts";
 import type { Lang } from "../../../../../i18n/lang.ts";
 import { confOf } from "../../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../../shared/view/mirror.ts";
@@ -60,30 +53,36 @@ export function votesFor(candidacy: Candidacy, traffic: Traffic): readonly [has:
 }
 
 /** A candidate has its votes, and a voter its answer. Null for a member that takes no part. */
-export function electionNote(view: Mirror, election: Election, id: ProcessId, lang: Lang): MemberContent["note"] {
+export function electionNote(
+  view: Mirror,
+  election: Election,
+  id: ProcessId,
+  lang: Lang,
+  hasLabel: boolean,
+): MemberContent["note"] {
   const { rivals, traffic } = election;
   const strings = STORY_MESSAGES[lang];
   const own = rivals.find(({ candidate }) => candidate === id);
   const member = view.members.get(id);
   if (member?.liveness !== "running") return null;
-  if (own !== undefined && (own.pre ? own.outcome === "open" : own.term === member.term)) {
+  if (own !== undefined && member.role !== "follower" && (own.pre || own.term === member.term)) {
     const [has, of] = votesFor(own, traffic);
     const counted = own.pre ? RING_WORDS[lang].preVotes(has, of) : strings.votes(has, of);
-    return { wordings: [counted, `${has}/${of}`], tone: "asking" };
+    // A label such as "S5" would run into the number.
+    return { wordings: [counted, `${has}/${of}`].map((text) => (hasLabel ? `· ${text}` : text)), tone: "asking" };
   }
-  const chosen = rivals.find(
-    ({ candidate, pre, votes }) => !pre && candidate !== id && votes[id]?.answer === "granted",
-  );
-  if (chosen !== undefined) return { wordings: [strings.votedFor(chosen.candidate)], tone: "asking" };
+  // The vote is the member's own memory of it, which a switched-off rule may lose.
+  const chosen = rivals.find(({ candidate, term }) => candidate === member.votedFor && term === member.term);
+  if (chosen !== undefined && chosen !== own) return { wordings: [strings.votedFor(chosen.candidate)], tone: "asking" };
   const answer = rivals[0].votes[id]?.answer ?? "granted";
   return answer === "granted" ? null : { wordings: RING_WORDS[lang].answers[answer], tone: "danger" };
 }
 
-/** The length of the timeout that a follower has drawn. */
+/** The timeout that a follower has drawn. A timer fires on a tick, so the wait is up to a millisecond shorter. */
 export function timeoutNote({ members }: Mirror, id: ProcessId, lang: Lang): MemberContent["note"] {
   const { timer, role, liveness } = members.get(id) ?? {};
   if (timer?.kind !== "election" || role !== "follower" || liveness !== "running") return null;
-  return { wordings: RING_WORDS[lang].timeout(Math.round((timer.firesAt - timer.setAt) / MS)), tone: "plain" };
+  return { wordings: RING_WORDS[lang].timeout(Math.ceil((timer.firesAt - timer.setAt) / MS)), tone: "plain" };
 }
 
 /** In a partition, the leader that has a quorum says so. A member without one has its own note. */

@@ -28,6 +28,7 @@ export interface LessonCounts {
   /** The number of indexes that the leader's columns have. */
   readonly indexes: number;
   readonly hasLogs: boolean;
+  readonly hasTally: boolean;
   /** The cells are the paper's, which may be small. */
   readonly isPaper: boolean;
   readonly hasVoters: boolean;
@@ -95,9 +96,8 @@ export function lessonHeight(width: number, counts: LessonCounts): number {
 /** The tally stands beside the ring if that can stay near the middle, or if the room is too low for it underneath. */
 function ringAlone({ width, height: given }: Room, counts: LessonCounts): LessonLayout {
   const { members } = counts;
-  const top = cardsHeightOf(counts);
-  const height = Math.floor(Math.max(given, top + ringLeastOf(members)));
-  const spare = height - top - ringLeastOf(members);
+  const height = Math.floor(Math.max(given, TOP + ringLeastOf(members)));
+  const spare = height - TOP - ringLeastOf(members);
   const isLow = spare < TALLY.underFrom && width >= TALLY.besideFrom;
   const isBeside = isLow || width >= 2 * TALLY.widthLeast + height;
   const tallyWidth = isBeside
@@ -105,9 +105,9 @@ function ringAlone({ width, height: given }: Room, counts: LessonCounts): Lesson
     : Math.min(width, TALLY.widthMost);
   // Without room for the tally, the members' notes have the votes.
   const least = [TALLY.withReason, TALLY_HEIGHT].find((one) => 2 * one - TALLY_HEIGHT <= spare) ?? 0;
-  const under = isBeside ? 0 : Math.max(least, height - top - width);
+  const under = isBeside ? 0 : Math.max(least, height - TOP - width);
   const free = isBeside ? width - tallyWidth - GAP : width;
-  const ring = { y: top, width: Math.min(free, RING.aspect * height), height: height - top - under };
+  const ring = { y: TOP, width: Math.min(free, RING.aspect * height), height: height - TOP - under };
   const x = Math.min((width - ring.width) / 2, free - ring.width);
   const { discs, radius, ...lines } = ringIn({ ...ring, x }, members, ALONE);
   const y = Math.max(TOP, height / 2 - 2 * TALLY_HEIGHT);
@@ -119,7 +119,7 @@ function ringAlone({ width, height: given }: Room, counts: LessonCounts): Lesson
     ...headsAt(width, height),
     height,
     isPhone: false,
-    cards: cardsAbove({ x, width: ring.width }, counts),
+    cards: [NONE],
     stair: { x: 0, y: 0 },
     radius,
     slotKind: "edge",
@@ -135,8 +135,8 @@ function ringAlone({ width, height: given }: Room, counts: LessonCounts): Lesson
   };
 }
 
-function cardsAbove({ x, width }: Pick<Box, "x" | "width">, counts: LessonCounts): Box[] {
-  return counts.clients === 0 ? [NONE] : cardsIn(width, counts).map((card) => ({ ...card, x: card.x + x }));
+function cardsAbove({ width }: Box, counts: LessonCounts): Box[] {
+  return counts.clients === 0 ? [NONE] : cardsIn(width, counts);
 }
 
 function besideLogs({ width, height: given }: Room, counts: LessonCounts): LessonLayout {
@@ -147,14 +147,16 @@ function besideLogs({ width, height: given }: Room, counts: LessonCounts): Lesso
   const rowsLeast = TOP + LINE + members * pitchLeastOf(counts) + 2 * FOOT_LINE;
   const underRing = hasVoters ? FOOT_LINE : 0;
   const height = Math.floor(Math.max(given, rowsLeast, top + ringLeastOf(members) + underRing));
-  const tallyHeight = [TALLY.withReason, TALLY_HEIGHT].find((one) => one + members * 4 <= height - rowsLeast) ?? 0;
+  const tallyHeights = counts.hasTally ? [TALLY.withReason, TALLY_HEIGHT] : [];
+  const tallyHeight = tallyHeights.find((one) => one + members * 4 <= height - rowsLeast) ?? 0;
   const rowsTop = TOP + tallyHeight + LINE;
   const pitch = Math.min(PITCH.most, (height - 2 * FOOT_LINE - rowsTop) / members);
   const forWires = counts.clients > 0 ? clamp((height - top - underRing - ringLeastOf(members)) / 4, 0, RING.wires) : 0;
+  const y = (rowsTop + height - 2 * FOOT_LINE - members * pitch) / 2;
   const ring = { x: 0, y: top + forWires, width: ringWidth, height: height - top - forWires - underRing };
   const tail = (counts.indexes > 1 ? TAIL : COUNT_WIDTH)[sizeAt(width - x)];
   return {
-    ...withLogs({ width, height }, counts, ringIn(ring, members, WITH_LOGS), { x, y: rowsTop, pitch, tail }),
+    ...withLogs({ width, height }, counts, ringIn(ring, members, WITH_LOGS), { x, y, pitch, tail }),
     cards: cardsAbove(ring, counts),
     votes: { x, y: TOP, width: width - x, height: tallyHeight },
     ringEnd: x - 2,

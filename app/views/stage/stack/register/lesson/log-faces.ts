@@ -7,7 +7,7 @@ import type { FootFace, LogFace } from "../../picture/faces/log.ts";
 import type { Box } from "../../picture/geometry.ts";
 import { type Edge, type Mark, type Paint, plate, type PlateLook } from "../../picture/marks.ts";
 import { PICTURE_MESSAGES } from "../../picture/messages.ts";
-import { type Piece, placeIn, row, words } from "../../picture/pieces.ts";
+import { type Piece, place, placeIn, row, words } from "../../picture/pieces.ts";
 import { laneAt } from "../../picture/routes.ts";
 import type { SceneContent } from "../../picture/scene-content.ts";
 import type { Type } from "../../picture/text-fit.ts";
@@ -25,21 +25,35 @@ const EDGES: Readonly<Record<MarkedEntry["is"], Edge>> = {
   overwritten: { paint: "danger", width: 3 },
 };
 const SAMPLE = { side: 13, bar: 3 };
+const CORNER = { from: 34, inset: 4, down: 10 };
 const KEY_GAP = 12;
 
 export function withMarks(scene: SceneContent, log: LogFace, lane: number, marked: readonly MarkedEntry[]): LogFace {
-  const { layout, ruler, first } = scene;
+  const { layout, first } = scene;
   const frames = marked
     .filter(({ id }) => id === log.id)
     .flatMap(({ index, is, was }): Mark[] => {
       const cell = laneAt(layout, lane).cells[index - first];
       if (cell === undefined) return [];
-      // An entry that was cut off without a successor leaves its term in the empty place.
-      const isVacant = was !== undefined && !log.cells.some((one) => one.index === index);
-      const ghost = isVacant && words(ruler, String(was.term), VALUE, "danger-ink", { isStruck: true });
-      return [plate(grown(cell, FRAME.rim), { radius: FRAME.radius, edge: EDGES[is] }), ...placeIn(ghost, cell)];
+      const frame = plate(grown(cell, FRAME.rim), { radius: FRAME.radius, edge: EDGES[is] });
+      return [frame, ...(was ? oldTermMarks(scene, lane, index, cell, was.term) : [])];
     });
   return { ...log, pointers: { marks: [...frames, ...(log.pointers?.marks ?? [])] } };
+}
+
+/** The term of an overwritten entry is struck out: in its empty place, or in the corner of a cell that has only a number. */
+function oldTermMarks(
+  { ruler, logs }: SceneContent,
+  lane: number,
+  index: number,
+  cell: Box,
+  term: number,
+): readonly Mark[] {
+  const struck = (type: Type): Piece => words(ruler, String(term), type, "danger-ink", { isStruck: true });
+  const successor = logs[lane]?.cells.find((one) => one.index === index);
+  if (successor === undefined) return placeIn(struck(VALUE), cell);
+  if (successor.verb.length > 0 || cell.width < CORNER.from) return [];
+  return place(struck(STRONG), { x: cell.x + cell.width - CORNER.inset, y: cell.y + CORNER.down }, "end");
 }
 
 const grown = ({ x, y, width, height }: Box, by: number): Box => ({
@@ -113,13 +127,15 @@ export function lessonFoot(
   const keys = [
     ...kinds.map((is) => key(sample({ radius: 4, edge: { ...EDGES[is], width: 2.5 } }), messages[is])),
     key(barSample(), namesCommit ? "commitIndex" : PICTURE_MESSAGES[language.lang].committed),
-    key(sample({ radius: 4, edge: { paint: "ink-2", width: 1.5, style: "dashed" } }), messages.uncommitted),
   ];
-  const fitting = keys.filter((_, i) => row(KEY_GAP, ...keys.slice(0, i + 1)).width <= layout.legend.width);
+  const fits = (some: readonly Piece[]): boolean => row(KEY_GAP, ...some).width <= layout.legend.width;
+  const dashed = sample({ radius: 4, edge: { paint: "ink-2", width: 1.5, style: "dashed" } });
+  const last = messages.uncommitted.map((text) => key(dashed, text)).find((one) => fits([...keys, one]));
+  const fitting = keys.filter((_, i) => fits(keys.slice(0, i + 1)));
   return {
     ...foot,
     marks: votersMarks(scene, layout.voters),
-    legend: { marks: placeIn(row(KEY_GAP, ...fitting), layout.legend, "end") },
+    legend: { marks: placeIn(row(KEY_GAP, ...fitting, last), layout.legend, "end") },
   };
 }
 

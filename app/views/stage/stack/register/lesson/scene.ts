@@ -1,14 +1,16 @@
 /** One moment of a lesson on Raft, or of a user's story of the Raft page. */
-import type { Micros, ProcessId } from "../../../../../../engine/index.ts";
+import { type Micros, MS, type ProcessId } from "../../../../../../engine/index.ts";
 import { commitsDiffer, type Replay, type Staging } from "../../../../../../engine/replay.ts";
 import { labelOf, type Labels } from "../../../../../shared/link/labels.ts";
 import { shorten } from "../../../../../shared/shorten.ts";
 import { cellAt, isTyped } from "../../../../../shared/view/entries.ts";
+import { lacksQuorum } from "../../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../../shared/view/mirror.ts";
 import type { Chain } from "../../chain.ts";
 import { inkIn } from "../../picture/clearing.ts";
 import type { CellContent, LogContent, MemberContent } from "../../picture/content.ts";
 import { isCut } from "../../picture/faces/link.ts";
+import { clamp } from "../../picture/geometry.ts";
 import type { LinkContent } from "../../picture/link-content.ts";
 import type { Moment } from "../../picture/moment.ts";
 import { boxAt, laneAt } from "../../picture/routes.ts";
@@ -22,7 +24,7 @@ import { withoutCrossings } from "../ring-faces.ts";
 import { asRing, labelWidthOf, type RegisterScene, valueWidthOf, withCallers, withLabel } from "../scene.ts";
 import { registerStack } from "../stack.ts";
 import { VALUE_SHOWN } from "../step-text.ts";
-import { callsFace } from "./calls.ts";
+import { callsFace, CARDS_MAX, latestCallers } from "./calls.ts";
 import { comparedForAppends, comparedForVotes, type MarkedEntry, overwrittenSince } from "./comparisons.ts";
 import { type Election, electionIn, electionNote, quorumNote, timeoutNote } from "./election.ts";
 import { type LessonCounts, type LessonLayout, lessonLayout } from "./layout.ts";
@@ -32,14 +34,20 @@ import { outlineOf } from "./outline.ts";
 import { tallyFace } from "./tally.ts";
 import { drawsHeartbeats, lessonHops } from "./traffic.ts";
 
+/** A challenge has no scenes, so its marks of overwritten entries go after this time. */
+const MARK_STAYS: Micros = 200 * MS;
+
 export function lessonCounts(replay: Replay, staging: Staging, hasLogs: boolean, ruler: Ruler): LessonCounts {
   const { members, clients, entries, values, changesVoters } = outlineOf(replay);
-  const { paperNames, indexes = [] } = staging;
+  const { paperNames, indexes = [], isChallenge = false } = staging;
   return {
     members,
-    clients: clients.length,
+    // The player of a challenge may write at any moment, and the picture must not move then.
+    clients: hasLogs ? clamp(clients, isChallenge ? 1 : 0, CARDS_MAX) : 0,
     entries,
-    valueWidth: valueWidthOf(values, ruler),
+    valueWidth: valueWidthOf(isChallenge ? [...values, "x"] : values, ruler),
+    // A challenge has the Raft page's own tally under its stage.
+    hasTally: !isChallenge,
     labelWidth: labelWidthOf(paperNames ?? [], ruler),
     indexes: indexes.filter((name) => name !== "commit").length,
     hasLogs,
@@ -59,12 +67,10 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
   const labels = staging.paperNames ?? [];
   const election = electionIn(view, since);
 
-  const chain = hasLogs && options.chain && hasSteps(options.chain, view, since) ? options.chain : null;
+  const chain = hasLogs && options.chain && hasSteps(options.chain, view) ? options.chain : null;
   const hops = lessonHops(moment, view, chain?.id, lang);
-  const callers = outlineOf(replay).clients.flatMap((id, i) => {
-    const client = view.clients.get(id);
-    return client?.requests.length ? callsFace(parts, replay, client, boxAt(layout.cards, i)) : [];
-  });
+  const clients = hasLogs ? latestCallers(view) : [];
+  const callers = clients.map((client, i) => callsFace(parts, replay, client, boxAt(layout.cards, i)));
   const whole = withCallers(raftContent(parts, { ...options, chain, hops }), callers);
   const hasRealBeats = drawsHeartbeats(moment);
   const content: SceneContent = {
@@ -80,7 +86,7 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
     ? [
         ...(election && !chain ? comparedForVotes(replay, view, election.rivals[0], lang) : []),
         ...(names.includes("appends") ? comparedForAppends(replay, view, since, lang) : []),
-        ...overwrittenSince(replay, view, since, lang),
+        ...overwrittenSince(replay, view, staging.isChallenge ? view.at - MARK_STAYS : since, lang),
       ]
     : [];
   const named = hides.includes("indexes") ? [] : (staging.indexes ?? []);
@@ -95,10 +101,14 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
   return { scene: { ...scene, layout, faces: { ...scene.faces, callers, tally } }, incident: null };
 };
 
-/** The tally tells an election, and the marks in the logs tell a repair. A request that failed is old news a scene later. */
-function hasSteps({ kind, legs }: Chain, view: Mirror, since: Micros): boolean {
-  const isOver = callOf(view, legs)?.outcome === "unknown" && (legs[0]?.start ?? 0) < since;
-  return (kind === "write" || kind === "read") && !isOver;
+/**
+ * The tally tells an election, and the marks in the logs tell a repair, so only a request has steps. They would
+ * mislead once its client has given up, and at a leader without a quorum, where "a majority commits" is never next.
+ */
+function hasSteps({ kind, legs }: Chain, view: Mirror): boolean {
+  const asked = legs[0] && view.members.get(legs[0].to);
+  const isInVain = callOf(view, legs)?.outcome === "unknown" || (asked !== undefined && lacksQuorum(view, asked));
+  return (kind === "write" || kind === "read") && !isInVain;
 }
 
 /** The cut links of a crashed member would only add signs. On a low staircase, such a sign would cover a name. */
@@ -112,7 +122,7 @@ function shownLinks(content: SceneContent): LinkContent[] {
 /** The Raft page lets a timer drain only once a heartbeat is missed. A lesson is slow enough to show all of it. */
 function inLesson(
   { view, layout, language: { lang } }: Moment & { readonly layout: LessonLayout },
-  { scene }: ReplayMoment,
+  { scene, staging }: ReplayMoment,
   election: Election | null,
   member: MemberContent,
 ): MemberContent {
@@ -121,7 +131,7 @@ function inLesson(
   const isTimed = timer?.kind === "election" && liveness === "running";
   const usual = member.note?.tone === "danger" || (member.note?.tone === "plain" && !layout.lines) ? member.note : null;
   const note =
-    (election && electionNote(view, election, id, lang)) ??
+    (election && electionNote(view, election, id, lang, labelOf(staging?.paperNames, id) !== "")) ??
     (scene?.names?.includes("timeouts") ? timeoutNote(view, id, lang) : null) ??
     usual ??
     quorumNote(view, id, lang);

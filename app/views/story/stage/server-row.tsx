@@ -1,0 +1,57 @@
+/** The servers in a small row, each with its crown, its term and its vote. A click crashes or restarts one. */
+import { reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
+import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { MemberButton } from "../../stage/cluster/member.tsx";
+import { clickLabel, clickOn } from "../../stage/faults.ts";
+import { useStoryStrings } from "../../stage/words/strings.ts";
+import css from "./server-row.module.css";
+import { serverModel, timerLeft } from "./server-state.ts";
+import { useHighlight } from "./use-highlight.ts";
+
+export function ServerRow() {
+  const strings = useStoryStrings();
+  const moment = useReplayFrame();
+  const { replay, at } = moment;
+  const servers = serversAt(replay, at);
+  const running = servers.filter(({ liveness }) => liveness === "running");
+  /** The row has no links, so a server says when a cut leaves it on the smaller side. */
+  const remarkOn = (server: ServerSnapshot): string => {
+    const { look, role, note } = serverModel(server, moment, strings);
+    const reached = reachableFrom(server, replay, at).length;
+    const isCutOff = server.liveness === "running" && reached < running.length && 2 * reached <= servers.length;
+    if (isCutOff) return strings.split;
+    return note ?? (look === "follower" ? "" : role);
+  };
+  return (
+    <ul className={css["row"]}>
+      {servers.map((server) => (
+        <li key={server.id}>
+          <Server server={server} />
+          <small>{remarkOn(server)}</small>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function Server({ server }: { readonly server: ServerSnapshot }) {
+  const strings = useStoryStrings();
+  const player = useReplayPlayback();
+  const moment = useReplayFrame();
+  const { at, pending } = moment;
+  const highlighted = useHighlight();
+  const { id } = server;
+  return (
+    <MemberButton
+      small
+      member={serverModel(server, moment, strings)}
+      timer={timerLeft(server, moment)}
+      data-highlighted={highlighted(id)}
+      title={clickLabel(server, strings.lang)}
+      aria-busy={
+        pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
+      }
+      onClick={() => void player.dispatch(clickOn(server).command)}
+    />
+  );
+}
