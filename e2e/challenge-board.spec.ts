@@ -31,7 +31,7 @@ test("the rule stops a solution, and neither that replay nor Why? disturbs it", 
   await expect(region(page, "Your moves with the rule on")).toContainText("n2 refuses to vote for n3");
   await expect(region(page, "Votes")).toContainText("n2 voted no: the voter’s log");
   await expect(region(page, "Goal")).toContainText("1 of 3 reached");
-  await page.getByTitle("Crash n2").click();
+  await page.locator("[data-member=n2]").click();
   await expect(page.getByText("This is a replay.")).toBeVisible();
   await button(page, "Why was this vote refused?").click();
   await expect(page.getByRole("dialog")).toContainText(/n2 refuse/);
@@ -58,7 +58,8 @@ test("on a phone the goals and actions are in view, messages have captions, and 
   await expect(page.getByText("voted n1")).toBeVisible();
   await act(page, "Crash", "n2");
   await act(page, "Restart", "n2");
-  await expect(button(page, "n2: follower, term 1")).not.toContainText("voted");
+  await expect(button(page, /^n2: follower, term 1/)).toBeVisible();
+  await expect(page.locator("[data-lane=n2]")).not.toContainText("voted");
 });
 
 test("an embed admits that moves succeed with the rule on", async ({ page }) => {

@@ -6,6 +6,7 @@ import { type FrameLocator, mergeTests, type Page } from "@playwright/test";
 import { packLink, unpackLink } from "../app/shared/link/link.ts";
 import { revisionsOf } from "../engine/challenge.ts";
 import { FAST } from "./clock.ts";
+import { member } from "./cluster.ts";
 import { eventsOf, expect, serveFolder, test as withHosts } from "./embed/host.ts";
 import { chooseInMenu, openMenu } from "./header.ts";
 import { test as withPackage } from "./installed.ts";
@@ -96,9 +97,9 @@ test("the first challenge works by keyboard, and the budget holds on the stage t
     await expect(region(page, "Faults")).toContainText(`${count} of 3 used`);
   }
   await expect(button(page, "Crash… No faults left")).toBeFocused();
-  await page.getByTitle("Crash n4").click();
+  await member(page, "n4").click();
   await expect(page.getByRole("status").filter({ hasText: "No faults left" })).toBeVisible();
-  await page.getByTitle("Restart n1").click();
+  await member(page, "n1").click();
   await expect(page.getByText("This challenge does not offer that action")).toBeVisible();
   await expectAccessible(page);
   await page.getByRole("slider").press("End");
@@ -296,13 +297,17 @@ test("each member shows its own value, and the stale one answers a serializable 
 });
 
 test("stepping by message shows each one with its name, also those that change nothing", async ({ page }) => {
-  await page.goto("/?challenge=leaderless");
+  await page.goto("/?challenge=two-leaders");
   await page.getByRole("combobox", { name: "Step by" }).selectOption("message");
-  for (const name of ["Vote for me", "My vote", "AppendEntries", "Heartbeat"])
-    await expect(async () => {
-      await button(page, "Step forward").click();
-      await expect(page.locator("[data-token]", { hasText: name }).first()).toBeVisible({ timeout: 100 });
-    }).toPass({ intervals: [0] });
+  const moment = () => region(page, "Time").innerText();
+  const seen = new Set<string>();
+  while (!seen.has("Heartbeat")) {
+    const before = await moment();
+    await button(page, "Step forward").click();
+    await expect.poll(moment).not.toBe(before);
+    for (const text of await page.locator("[data-token]").allInnerTexts()) seen.add(text.trim());
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(["Vote for me", "My vote", "no-op", "Stored", "AppendEntries"]));
 });
 
 test("a link opens on its own revision, and each revision keeps the player's moves", async ({ page }) => {

@@ -8,6 +8,7 @@ test("the close-up's row has each server's crown and term, and tells a reader's 
   const badge = member(page, "n1").locator("[data-term]");
   await expect.poll(() => badge.evaluate((one) => getComputedStyle(one, "::after").content)).toContain("t1");
   const stage = page.getByRole("region", { name: "Stage" });
+  await expect(stage).not.toContainText("Its write went through");
   await member(page, "n1").click();
   await expect(stage.getByText(/^voted n[23]$/).filter({ visible: true })).toBeVisible({ timeout: 40_000 });
   await expect(stage.getByText("2 of 3 votes").filter({ visible: true })).toBeVisible();

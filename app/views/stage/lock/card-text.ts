@@ -137,7 +137,8 @@ function counterText(
   account: Account,
   at: Micros,
 ): Statement {
-  const actual = spansAt(account, at, "value").find(({ process }) => process !== id)?.text ?? "";
+  // Until somebody writes, the row has no value of its own, and what the client has read still holds.
+  const actual = spansAt(account, at, "value").find(({ process }) => process !== id)?.text || value;
   if (isClaimTrue({ standing }) === undefined) return [other(state === "done" ? lab.wrote(value) : lab.reads), ""];
   return [
     other(lab.read(value)),

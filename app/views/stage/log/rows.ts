@@ -25,6 +25,7 @@ const NOTES = defineMessages({
     conflicts: (leader: string) => `conflicts with ${leader}`,
     cutOff: (leader: string) => `cut off from ${leader}`,
     staleLeader: "stale leader",
+    alsoLeads: (term: number) => `also leads term ${term}`,
     behind: (count: number) => `${count} ${count === 1 ? "entry" : "entries"} behind`,
   },
   zh: {
@@ -36,6 +37,7 @@ const NOTES = defineMessages({
     conflicts: (leader) => `与 ${leader} 冲突`,
     cutOff: (leader) => `与 ${leader} 断开`,
     staleLeader: "过期的领导者",
+    alsoLeads: (term) => `也是任期 ${term} 的领导者`,
     behind: (count) => `落后 ${count} 条`,
   },
 });
@@ -69,7 +71,8 @@ function noteOn(member: MemberView, leader: MemberView | undefined, view: Mirror
   const { id, role, lastIndex } = member;
   const overwritten = overwriteNote(member, view, notes);
   if (overwritten !== null || !leader || leader.id === id) return overwritten;
-  if (role === "leader") return notes.staleLeader;
+  // Only with a rule switched off can one term have two leaders.
+  if (role === "leader") return member.term === leader.term ? notes.alsoLeads(member.term) : notes.staleLeader;
   if (leader.conf && placeIn(leader.conf, id) === "outside") return null;
   const flights = [...view.flights.values()].filter(({ to, lost }) => to === id && lost === null);
   if (flights.some(({ kind }) => kind === "snapshot")) return notes.snapshotInFlight;

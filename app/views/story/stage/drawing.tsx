@@ -8,6 +8,7 @@ import { Hosts } from "./hosts.tsx";
 import { Queue } from "./queue.tsx";
 import { LockStatusBadge, SharedFile } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
+import { serverCountOf } from "./server-count.ts";
 import { ServerRow } from "./server-row.tsx";
 import css from "./stage.module.css";
 
@@ -21,7 +22,7 @@ export function Drawing() {
     <section
       className={css["stage"]}
       aria-label={strings.stage}
-      data-servers={servers.length > 5 ? "many" : servers.length > 3 ? "several" : undefined}
+      data-servers={serverCountOf(servers.length)}
       style={{ "--servers": servers.length }}
       data-layout={layout}
     >

@@ -32,13 +32,11 @@ interface Line {
   readonly paint: Paint;
 }
 
-export const CARDS_MAX = 3;
-
 /** The clients that have asked last, in the order of their names. */
-export function latestCallers({ clientIds, clients }: Mirror): ClientView[] {
+export function latestCallers({ clientIds, clients }: Mirror, count: number): ClientView[] {
   const askers = clientIds.flatMap((id) => clients.get(id) ?? []).filter(({ requests }) => requests.length > 0);
   const askedAt = ({ requests }: ClientView): number => requests.at(-1)?.askedAt ?? 0;
-  const latest = askers.toSorted((a, b) => askedAt(b) - askedAt(a)).slice(0, CARDS_MAX);
+  const latest = askers.toSorted((a, b) => askedAt(b) - askedAt(a)).slice(0, count);
   return askers.filter((client) => latest.includes(client));
 }
 

@@ -24,7 +24,7 @@ import { withoutCrossings } from "../ring-faces.ts";
 import { asRing, labelWidthOf, type RegisterScene, valueWidthOf, withCallers, withLabel } from "../scene.ts";
 import { registerStack } from "../stack.ts";
 import { VALUE_SHOWN } from "../step-text.ts";
-import { callsFace, CARDS_MAX, latestCallers } from "./calls.ts";
+import { callsFace, latestCallers } from "./calls.ts";
 import { comparedForAppends, comparedForVotes, type MarkedEntry, overwrittenSince } from "./comparisons.ts";
 import { type Election, electionIn, electionNote, quorumNote, timeoutNote } from "./election.ts";
 import { type LessonCounts, type LessonLayout, lessonLayout } from "./layout.ts";
@@ -34,6 +34,7 @@ import { outlineOf } from "./outline.ts";
 import { tallyFace } from "./tally.ts";
 import { drawsHeartbeats, lessonHops } from "./traffic.ts";
 
+const CARDS_MAX = 3;
 /** A challenge has no scenes, so its marks of overwritten entries go after this time. */
 const MARK_STAYS: Micros = 200 * MS;
 
@@ -62,14 +63,15 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
   const { lang } = language;
   const { view, model, options, since } = replayedCause(registerStack, moment, language);
   const hasLogs = !hides.includes("logs");
-  const layout = lessonLayout(room, lessonCounts(replay, staging, hasLogs, ruler), moment.lowest);
+  const counts = lessonCounts(replay, staging, hasLogs, ruler);
+  const layout = lessonLayout(room, counts, moment.lowest);
   const parts = { view, model, layout, language, ruler };
   const labels = staging.paperNames ?? [];
   const election = electionIn(view, since);
 
   const chain = hasLogs && options.chain && hasSteps(options.chain, view) ? options.chain : null;
   const hops = lessonHops(moment, view, chain?.id, lang);
-  const clients = hasLogs ? latestCallers(view) : [];
+  const clients = latestCallers(view, counts.clients);
   const callers = clients.map((client, i) => callsFace(parts, replay, client, boxAt(layout.cards, i)));
   const whole = withCallers(raftContent(parts, { ...options, chain, hops }), callers);
   const hasRealBeats = drawsHeartbeats(moment);
