@@ -16,7 +16,7 @@ export const BOTH_INDEXES: readonly FollowerIndex[] = ["match", "next"];
 const SMALL: Type = { size: 13 };
 const SIGN = { side: 10, arrow: 13 };
 /** From the end of one number to the end of the next, and from the last to the end of the row. */
-const FIELD = { pitch: { wide: 88, narrow: 52 }, margin: 8 };
+const FIELD = { pitch: { wide: 88, narrow: 45 }, margin: 4 };
 
 /** A dot for `matchIndex`, and an arrowhead that points up for `nextIndex`. */
 function signAt(name: FollowerIndex, centre: Point): Mark {

@@ -10,7 +10,7 @@ import type { Chain } from "../../chain.ts";
 import { inkIn } from "../../picture/clearing.ts";
 import type { CellContent, LogContent, MemberContent } from "../../picture/content.ts";
 import { isCut } from "../../picture/faces/link.ts";
-import { clamp } from "../../picture/geometry.ts";
+import { clamp, lengthOf } from "../../picture/geometry.ts";
 import type { LinkContent } from "../../picture/link-content.ts";
 import type { Moment } from "../../picture/moment.ts";
 import { boxAt, laneAt } from "../../picture/routes.ts";
@@ -35,6 +35,7 @@ import { tallyFace } from "./tally.ts";
 import { drawsHeartbeats, lessonHops } from "./traffic.ts";
 
 const CARDS_MAX = 3;
+const BREAK_ROOM = 50;
 /** A challenge has no scenes, so its marks of overwritten entries go after this time. */
 const MARK_STAYS: Micros = 200 * MS;
 
@@ -113,12 +114,15 @@ function hasSteps({ kind, legs }: Chain, view: Mirror): boolean {
   return (kind === "write" || kind === "read") && !isInVain;
 }
 
-/** The cut links of a crashed member would only add signs. On a low staircase, such a sign would cover a name. */
+/** The cut links of a crashed member would only add signs. Between two close members, such a sign would cover a name or a term. */
 function shownLinks(content: SceneContent): LinkContent[] {
   const { view, layout } = content;
-  const hasRoom = layout.lines !== undefined || layout.stair.y > 3 * layout.radius;
+  const hasRoom = ({ path }: LinkContent): boolean =>
+    layout.lines ? lengthOf(path) > 2 * layout.radius + BREAK_ROOM : layout.stair.y > 3 * layout.radius;
   const isUp = (id: ProcessId): boolean => view.members.get(id)?.liveness !== "crashed";
-  return withoutCrossings(content).filter((link) => !isCut(link) || (hasRoom && isUp(link.from) && isUp(link.to)));
+  return withoutCrossings(content).filter(
+    (link) => !isCut(link) || (hasRoom(link) && isUp(link.from) && isUp(link.to)),
+  );
 }
 
 /** The Raft page lets a timer drain only once a heartbeat is missed. A lesson is slow enough to show all of it. */
