@@ -51,3 +51,23 @@ it("a label has room only up to the next label, so that two never overlap", () =
   ];
   expect(layoutLane(bands, AXIS).map(({ room }) => room)).toEqual([20, 80]);
 });
+
+it("an instant that playback has widened leaves the room to the label of the band that it begins", () => {
+  const segment = { scene: 0, speedChange: null, lasts: 1 };
+  const axis = playbackAxis(
+    [
+      { ...segment, from: 0, to: 1, starts: 0 },
+      { ...segment, from: 1, to: 1_000, starts: 1 },
+    ],
+    0,
+    100,
+  );
+  const bands = [
+    { ...BAND, from: 0, to: 1, label: "expired" },
+    { ...BAND, from: 0, to: 1_000, label: "stale holder" },
+  ];
+  expect(layoutLane(bands, axis).map(({ width, room }) => [width, room])).toEqual([
+    [50, 0],
+    [100, 100],
+  ]);
+});

@@ -68,8 +68,9 @@ export function layoutLane<Band extends Omit<LaneBand, "kind" | "label"> & Parti
       const span = { from: Math.max(band.from, axis.from), to: Math.min(band.to, axis.to) };
       const x = axis.xOf(span.from);
       const width = Math.max(minWidth, axis.xOf(span.to) - x);
-      return { band, x, width, room: width, fill: band.fill === undefined ? null : fillPolygon(band.fill, span, axis) };
+      return { band, x, width, room: 0, fill: band.fill === undefined ? null : fillPolygon(band.fill, span, axis) };
     });
+  // Playback can make an instant wide. Its label would lie over that of the band which it begins, so it gets no room.
   const labelled = placed.filter(({ band }) => band.label !== "" && band.to > band.from + 1).sort((a, b) => a.x - b.x);
   for (const [i, one] of labelled.entries()) one.room = Math.min(one.width, (labelled[i + 1]?.x ?? Infinity) - one.x);
   return placed;
