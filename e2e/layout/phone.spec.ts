@@ -1,4 +1,4 @@
-/** Checks what a lock shows on a phone's first screen. */
+/** Checks what a lock or a lesson shows on a phone's first screen. */
 import { expect, test } from "../harness.ts";
 import { storedLink } from "../links/stored.ts";
 
@@ -24,3 +24,13 @@ for (const size of [
     await expect(page.getByText("Shared counter")).toBeInViewport();
   });
 }
+
+test("a lesson invites a click on a server only while it draws one", async ({ page }) => {
+  const hint = page.getByText("Click a server to crash it.").filter({ visible: true });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto("/?story=revisions&autoplay=0");
+  await expect(hint).toHaveCount(1);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await expect(page.locator("[data-member]")).toHaveCount(0);
+  await expect(hint).toHaveCount(0);
+});
