@@ -64,7 +64,9 @@ describe.each(LESSONS)("$id", (story) => {
       }
     }
     expect([...defects]).toEqual([]);
-    expect(tallies).toBeGreaterThanOrEqual(story.id === "first-election" ? 1 : 0);
+    // Not every fault causes an election. In this lesson both do, so the counts above cannot pass unread.
+    const mustHaveTally = story.id === "first-election";
+    expect(mustHaveTally && tallies === 0, "no tally was drawn").toBe(false);
   });
 });
 

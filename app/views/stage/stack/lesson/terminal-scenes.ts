@@ -35,7 +35,7 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layoutOf(lowest, counts).isSide;
   // The player of a challenge needs all the layers, also if they are small.
   const isLow = moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, counts));
-  // That lesson dims Raft in all of its own scenes, so any other one tells of a reader's fault.
+  // A lesson with a high table dims Raft in all of its own scenes, so any other scene tells of a reader's fault.
   const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
   if (isLow && isAboutLogs) {
     const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts) }, withoutStore(cause.options));
