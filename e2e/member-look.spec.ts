@@ -3,6 +3,8 @@ import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 
 test("the close-up's row has each server's crown and term, and tells a reader's election there", async ({ page }) => {
+  // The votes are shown only around the win. With reduced motion, the run stops there.
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?story=version-column&scene=2&autoplay=0");
   await expect(member(page, "n1").locator("[data-glyph=crown]")).toBeVisible();
   const badge = member(page, "n1").locator("[data-term]");
@@ -10,7 +12,8 @@ test("the close-up's row has each server's crown and term, and tells a reader's 
   const stage = page.getByRole("region", { name: "Stage" });
   await expect(stage).not.toContainText("Its write went through");
   await member(page, "n1").click();
-  await expect(stage.getByText(/^voted n[23]$/).filter({ visible: true })).toBeVisible({ timeout: 40_000 });
+  await page.getByRole("button", { name: "n3 leads term 2." }).click();
+  await expect(stage.getByText("voted n3").filter({ visible: true })).toBeVisible();
   await expect(stage.getByText("2 of 3 votes").filter({ visible: true })).toBeVisible();
   await expect(stage).toHaveAttribute("data-layout", "row");
   await expect(stage.getByText(/The count is/)).toHaveCount(2);
