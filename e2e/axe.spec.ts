@@ -1,4 +1,5 @@
 import { AxeBuilder } from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
 import { SEED } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { openMenu } from "./header.ts";
@@ -7,6 +8,11 @@ import { animationsEnded } from "./layout/check.ts";
 const LOOKS = ["light", "dark"].flatMap((theme) => ["en", "zh-CN"].map((lang) => ({ theme, lang })));
 const WIDTHS = [1_280, 360];
 
+/** An entry that is fading in has too little contrast. In these runs, each member's first entry is also its last. */
+async function firstEntriesShown(page: Page): Promise<void> {
+  await expect(page.locator("[data-entry][data-committed]")).toHaveCount(5);
+}
+
 for (const page_ of ["", "embed.html"]) {
   for (const [i, { theme, lang }] of LOOKS.entries()) {
     const tag = i === 0 && page_ === "" ? [] : ["@long"];
@@ -14,8 +20,7 @@ for (const page_ of ["", "embed.html"]) {
       await page.goto(`/${page_}?seed=${SEED}&speed=1&autoplay=1&theme=${theme}&lang=${lang}`);
       await expect(page.getByRole("button", { name: /^n\d[:：]/ })).toHaveCount(5);
       await expect(page.locator("html")).toHaveAttribute("lang", lang);
-      // An entry that is fading in has too little contrast, and the first one is the last of this run.
-      await expect(page.locator("[data-entry][data-committed]")).toHaveCount(5);
+      await firstEntriesShown(page);
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 800 });
         await animationsEnded(page);
@@ -69,6 +74,8 @@ test("every element has an accessible name while the remaining strings are still
   await page.goto(`/?seed=${SEED}&speed=1&autoplay=1&lang=en`);
   // The timeline loads together with the strings, but the first picture and the playback controls do not wait for them.
   await expect(page.getByRole("status", { name: "Virtual time" })).not.toHaveText("0.000");
+  await firstEntriesShown(page);
+  await animationsEnded(page);
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join("; ")}`)).toEqual([]);
   await expect(page.getByRole("slider")).toHaveCount(0);
