@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
+import { openScenes } from "../lesson.ts";
 import { EXPLORE_FILE } from "../links/corpus.ts";
 import { storedPath } from "../links/stored.ts";
 import { printedAddress } from "../program.ts";
@@ -65,7 +66,8 @@ test("open plays a released file, and keeps its exit codes", async ({ installed:
   const server = spawn(process.execPath, [program, "open", EXPLORE_FILE, "--port", "0", "--no-open"]);
   try {
     await page.goto(await printedAddress(server));
-    await expect(page.getByText("bob acquired /guests/lock.").first()).toBeVisible();
+    await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+    await expect(await openScenes(page)).toContainText("bob acquired /guests/lock.");
   } finally {
     server.kill();
   }
