@@ -65,7 +65,7 @@ test("an embed needs no engine until it is dragged, and keeps its height", async
       .filter((path) => path.includes("/player/"))
       .map((path) => /player\/([^.]+)/.exec(path)?.[1] ?? path)
       .sort(),
-  ).toEqual(["control-pause", "d3-array", "d3-scale", "drawing", "drawing-stack", "here", "main", "slider"]);
+  ).toEqual(["control-pause", "d3-array", "drawing", "drawing-stack", "here", "main", "slider"]);
   const track = await boxOf(pause(frame));
   await page.mouse.move(track.x + track.width * 0.73, track.y + 22);
   await page.mouse.down();

@@ -1,10 +1,9 @@
 /** A cumulative distribution of the time without a leader, as in Figure 16 of the Raft paper. */
 import { least } from "d3-array";
-import { scaleLinear, scaleLog } from "d3-scale";
 import { curveStepAfter, line } from "d3-shape";
 import type { MouseEvent } from "react";
 import type { TimerRule } from "../../../engine/index.ts";
-import { type Downtimes, DOWNTIME_MAX_MS, medianTrial, ranked, TRIALS } from "../../../engine/replay.ts";
+import { clampedRatio, type Downtimes, DOWNTIME_MAX_MS, medianTrial, ranked, TRIALS } from "../../../engine/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import css from "./control.module.css";
@@ -35,8 +34,11 @@ export const formatMs = (ms: number): string => ms.toLocaleString("en");
 export function DowntimeChart({ downtimes, selected, selectedText, onSelect }: Props) {
   const messages = useMessages(CONTROL_MESSAGES);
   const [measure, size] = useSize();
-  const x = scaleLog([DOWNTIME_MIN_MS, DOWNTIME_MAX_MS], [0, size?.width ?? 0]).clamp(true);
-  const y = scaleLinear([0, 1], [size?.height ?? 0, 0]);
+  const { width = 0, height = 0 } = size ?? {};
+  // d3's scales would add 10 kB to every embedded slider.
+  const x = (ms: number): number =>
+    width * clampedRatio(Math.log(ms / DOWNTIME_MIN_MS), Math.log(DOWNTIME_MAX_MS / DOWNTIME_MIN_MS));
+  const y = (share: number): number => height * (1 - share);
   // A run without a leader lies at the right edge, above the end of the curve.
   const pointsOf = (rule: TimerRule) =>
     ranked(downtimes[rule]).map((trial, rank) => {
