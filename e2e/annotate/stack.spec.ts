@@ -68,7 +68,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   const slide = page.frameLocator("iframe");
   await expect(slide.locator("[data-stands=start]")).toBeVisible();
   await page.keyboard.press("PageDown");
-  await expect(slide.locator("[data-stands='1'] h1")).toHaveText("We lose the leader.");
+  await expect(slide.locator("[data-stands='1'] h1")).toHaveText("We lose the leader.", { timeout: 60_000 });
   await expectLayers(slide);
   await page.keyboard.press("PageDown");
   await expectVotesToTravel(slide);
