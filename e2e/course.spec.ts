@@ -40,6 +40,11 @@ for (const [input, press] of Object.entries(INPUTS))
         const scenes = "story" in step ? step.story.script.scenes : [];
         for (const n of scenes.keys()) {
           if (n > 0) await press(nextButton(page));
+          if (scenes[n]!.ask) {
+            await expect(nextButton(page)).toHaveText("Next: Skip the question");
+            await expect(page.getByRole("group", { name: "Your prediction" })).toBeInViewport({ ratio: 1 });
+            await press(nextButton(page));
+          }
           await expect(position(page)).toContainText(`Scene ${n + 1} of ${scenes.length}`);
           await expect(sceneOf(page)).not.toContainText("✓");
         }
@@ -52,7 +57,8 @@ for (const [input, press] of Object.entries(INPUTS))
         await expect(nextButton(page)).toHaveText(hasEndCard ? "Next: What you have learned" : name);
         await press(nextButton(page));
         if (hasEndCard) await press(page.getByRole("link", { name }));
-        await expect(page.getByText(`Step ${i + 2} of ${COURSE.length}`)).toBeVisible();
+        const place = i + 1 < ESSENTIALS.length ? `Lesson ${i + 2} of 12` : `Step ${i + 2} of ${COURSE.length}`;
+        await expect(page.getByText(place)).toBeVisible();
       }
       const progress = await page.evaluate(() => JSON.parse(localStorage.getItem("lockstep.progress") ?? ""));
       expect(progress).toEqual(steps.flatMap((step) => ("story" in step ? step.id : [])));

@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { leader, member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { chooseFault } from "./lesson.ts";
 import { linkAfter } from "./layout/states.ts";
 
 const folded = (page: Page) => page.locator("[data-folded]");
@@ -14,7 +15,7 @@ const EARLIER_FAIR_LOCK =
 test("a lesson unfolds when its leader crashes, and folds again after the repair", async ({ page }) => {
   await page.goto("/?story=fair-lock&scene=5&autoplay=0");
   await expect(folded(page)).toHaveCount(1);
-  await page.getByRole("button", { name: "Crash the leader" }).click();
+  await chooseFault(page, "Crash n1");
   await expect(folded(page)).toHaveCount(0);
   await expect(leader(page)).toBeVisible({ timeout: 30_000 });
   await expect(folded(page)).toHaveCount(0);

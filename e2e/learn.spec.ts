@@ -8,7 +8,7 @@ const link = (page: Page, name: string | RegExp) => page.getByRole("main").getBy
 
 test("a finished story is ticked, and Next and Continue lead to the same step", async ({ page }) => {
   await page.goto("/stories/");
-  await expect(link(page, /^Start the tour/)).toHaveAttribute("href", /whole-stack/);
+  await expect(link(page, /^Start the tour/)).toHaveAttribute("href", /story\/tour\//);
   await link(page, /Leader election and roles/)
     .first()
     .click();

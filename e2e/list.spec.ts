@@ -89,7 +89,7 @@ test.describe("without JavaScript", () => {
     await page.goto("/stories/");
     await page.getByRole("link", { name: /^Start the tour/ }).click();
     await expect(page.locator("ol li")).toHaveCount(
-      NARRATED_STORIES.find(({ id }) => id === "whole-stack")!.script.scenes.length,
+      NARRATED_STORIES.find(({ id }) => id === "tour")!.script.scenes.length,
     );
     await expect(page.locator('ol [lang="zh-CN"]').first()).toBeHidden();
     await page.locator('a[lang="zh-CN"]').click();

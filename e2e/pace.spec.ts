@@ -1,5 +1,6 @@
 /** A caption and its picture keep time, and Next waits for the reader. */
 import type { Page } from "@playwright/test";
+import { NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { FAST, REAL_TIME } from "./clock.ts";
 import { expect, test } from "./harness.ts";
 import { nextButton, sceneOf } from "./lesson.ts";
@@ -29,6 +30,8 @@ const DECISIVE: [id: string, scene: number, says: string, ...shows: (string | Re
   ["zookeeper-lock", 3, "number", /lock_…00\s*1/, /lock_…00\s*2/],
   ["setnx-lock", 5, "GETSET", "expected 5.0, got 5.0", "expected 5.0, got 10.4"],
   ["same-fault", 6, "B gets the lock too", /I have the lock.*I have the lock/],
+  ["fencing", 3, "overwrites B", "B’s update is lost"],
+  ["fencing", 6, "A’s 2 is refused", "2 < 3"],
   ["pause-open-write", 3, "The lease expires", /I have the lock.*I have the lock/],
 ];
 
@@ -40,6 +43,8 @@ test.describe("after Next", () => {
       await page.goto(`/?story=${id}&scene=${scene - 1}&autoplay=0`);
       await waitsAt(page, scene - 1);
       await nextButton(page).click();
+      if (NARRATED_STORIES.find((story) => story.id === id)!.script.scenes[scene - 1]!.ask)
+        await page.getByRole("button", { name: "Next: Skip the question" }).click();
       await waitsAt(page, scene);
       await expect(caption(page)).toContainText(says);
       await expect(caption(page)).not.toHaveAttribute("data-passed");
@@ -55,6 +60,8 @@ test.describe("on the test's own clock", () => {
     await page.goto("/?story=first-election&scene=4&autoplay=0");
     await waitsAt(page, 4);
     await page.clock.pauseAt(Date.now() + 60_000);
+    await nextButton(page).click();
+    await expect(nextButton(page)).toHaveText("Next: Skip the question");
   });
 
   test("nothing moves on for a minute after Next", async ({ page }) => {

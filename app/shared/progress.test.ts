@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { inCourseOrder } from "../../engine/outcomes.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
-import { currentStep, finishedSteps, finishSteps, importProgress } from "./progress.ts";
+import { currentStep, finishedSteps, finishSteps, importProgress, progressFile, savedPredictions } from "./progress.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -9,7 +9,7 @@ it("the course has every story once, and a new one ends its chapter", () => {
   const added = { id: "new", script: NARRATED_STORIES.find(({ id }) => id === "minority")!.script };
   const course = inCourseOrder([added, ...NARRATED_STORIES]).map(({ id }) => id);
   expect(new Set(course).size).toBe(NARRATED_STORIES.length + 1);
-  expect([course[0], course[course.indexOf("new") + 1]]).toEqual(["whole-stack", "one-put"]);
+  expect([course[0], course[course.indexOf("new") + 1]]).toEqual(["tour", "one-put"]);
 });
 
 it.each([
@@ -20,17 +20,35 @@ it.each([
   [["a", "b", "c"], undefined],
 ])("after %j comes %s", (finished, step) => expect(currentStep(["a", "b", "c"], finished)).toBe(step));
 
-it("counts the three-server Figure 8 as the step that replaced it", async () => {
-  let stored = '["figure-8"]';
-  vi.stubGlobal("localStorage", { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) });
-  expect(finishedSteps()).toEqual(["figure-8-paper"]);
-  stored = "[]";
-  await importProgress(new Blob(['{"progress":1,"finished":["figure-8"]}']), ["figure-8-paper"]);
-  expect(finishedSteps()).toEqual(["figure-8-paper"]);
+function stubStorage(saved: Record<string, string> = {}) {
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => saved[key] ?? null,
+    setItem: (key: string, text: string) => (saved[key] = text),
+  });
+}
+
+it.each([
+  ["figure-8", "figure-8-paper"],
+  ["whole-stack", "tour"],
+  ["pause-open-write", "fencing"],
+])("counts %s as %s, which replaced it", async (old, step) => {
+  stubStorage({ "lockstep.progress": JSON.stringify([old]) });
+  expect(finishedSteps()).toEqual([step]);
+  stubStorage();
+  expect(await importProgress(new Blob([JSON.stringify({ progress: 1, finished: [old] })]), [step])).toBe("imported");
+  expect(finishedSteps()).toEqual([step]);
+});
+
+it("a progress file carries the predictions, and only those of this course", async () => {
+  stubStorage({ "lockstep.predictions": '{"a":true,"b":false,"gone":true,"c":"yes"}' });
+  const file = progressFile();
+  stubStorage({ "lockstep.predictions": '{"d":true}' });
+  await importProgress(file, ["a", "b", "c", "d"]);
+  expect(savedPredictions()).toEqual({ a: true, b: false, d: true });
 });
 
 it.each(["{", "{}", "null", "[1,null]"])("the stored text %s counts as no progress", (text) => {
   vi.stubGlobal("localStorage", { getItem: () => text });
-  expect(finishedSteps()).toEqual([]);
+  expect([finishedSteps(), savedPredictions()]).toEqual([[], {}]);
   expect(() => finishSteps("a")).not.toThrow();
 });

@@ -1,43 +1,56 @@
-/** The steps of the course that this browser has finished, oldest first. Without storage, there are none. */
+/** The steps of the course that this browser has finished, and its predictions. Without storage, there are none. */
 import { stepOfStory } from "../../engine/replay.ts";
 import { textOf } from "./link/text-of.ts";
+import { readStored, writeStored } from "./storage.ts";
 
 const KEY = "lockstep.progress";
+const PREDICTIONS_KEY = "lockstep.predictions";
 const FILE_BYTES_MAX = 100_000;
 
+/** Whether the reader's latest prediction was right, by the id of its lesson. */
+export type Predictions = Readonly<Record<string, boolean>>;
+
+/** Oldest first. */
 export function finishedSteps(): string[] {
-  try {
-    const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? "[]");
-    return Array.isArray(saved) ? saved.filter((id) => typeof id === "string").map(stepOfStory) : [];
-  } catch {
-    return [];
-  }
+  const saved = readStored("localStorage", KEY);
+  return Array.isArray(saved) ? saved.filter((id) => typeof id === "string").map(stepOfStory) : [];
 }
 
 /** @returns false if storage is blocked or full */
 export function finishSteps(...ids: readonly string[]): boolean {
-  try {
-    localStorage.setItem(KEY, JSON.stringify([...finishedSteps().filter((other) => !ids.includes(other)), ...ids]));
-    return true;
-  } catch {
-    return false;
-  }
+  return writeStored("localStorage", KEY, [...finishedSteps().filter((other) => !ids.includes(other)), ...ids]);
 }
 
-export const progressFile = (): Blob =>
-  new Blob([JSON.stringify({ progress: 1, finished: finishedSteps() }, null, 2)], { type: "application/json" });
+function predictionsIn(saved: unknown, course?: readonly string[]): Predictions {
+  const entries = Object.entries(typeof saved === "object" && !Array.isArray(saved) ? (saved ?? {}) : {});
+  return Object.fromEntries(
+    entries.filter(([id, isRight]) => typeof isRight === "boolean" && (course?.includes(id) ?? true)),
+  );
+}
 
-/** Adds the file's steps to those that are finished. Steps that this course does not have are ignored. */
+export const savedPredictions = (): Predictions => predictionsIn(readStored("localStorage", PREDICTIONS_KEY));
+
+/** @returns false if storage is blocked or full */
+export function savePredictions(predictions: Predictions): boolean {
+  return writeStored("localStorage", PREDICTIONS_KEY, { ...savedPredictions(), ...predictions });
+}
+
+export function progressFile(): Blob {
+  const content = { progress: 1, finished: finishedSteps(), predictions: savedPredictions() };
+  return new Blob([JSON.stringify(content, null, 2)], { type: "application/json" });
+}
+
+/** Adds the file's steps and predictions to this browser's. Steps that this course does not have are ignored. */
 export async function importProgress(
   file: Blob,
   course: readonly string[],
 ): Promise<"imported" | "not-progress" | "no-storage"> {
   try {
-    const { progress, finished } = JSON.parse(await textOf(file.slice(0, FILE_BYTES_MAX))) as Record<string, unknown>;
+    const content = JSON.parse(await textOf(file.slice(0, FILE_BYTES_MAX))) as Record<string, unknown>;
+    const { progress, finished, predictions } = content;
     if (progress !== 1 || !Array.isArray(finished)) return "not-progress";
-    return finishSteps(...new Set((finished as string[]).map(stepOfStory).filter((id) => course.includes(id))))
-      ? "imported"
-      : "no-storage";
+    const steps = new Set((finished as string[]).map(stepOfStory).filter((id) => course.includes(id)));
+    return finishSteps(...steps) && savePredictions(predictionsIn(predictions, course)) ? "imported" : "no-storage";
   } catch {
     return "not-progress";
   }

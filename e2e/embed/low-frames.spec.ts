@@ -66,7 +66,7 @@ test("a low frame has its title on the poster, and its faults in one menu", asyn
   await page.getByRole("button", { name: /^Play/ }).click();
   await expect(title).toHaveClass("sr-only");
   await page.getByRole("group", { name: "Faults" }).locator("summary").click();
-  const crash = page.getByRole("button", { name: "Crash the leader" });
+  const crash = page.getByRole("button", { name: "Crash n1" });
   await expect(crash).toBeInViewport({ ratio: 1 });
   await crash.click();
   await expect(page.locator("p[aria-atomic]")).toContainText("You crashed n1.");
@@ -86,6 +86,6 @@ test("an embed that sizes itself never asks for a low frame", async ({ page, hos
   );
   await page.getByRole("button", { name: /Play/ }).click();
   const frame = page.frameLocator("iframe");
-  await expect(frame.getByRole("button", { name: "Crash the leader" })).toBeVisible();
+  await expect(frame.getByRole("button", { name: "Crash the holder" })).toBeVisible();
   await expect(frame.locator("main")).not.toHaveAttribute("data-low");
 });

@@ -5,7 +5,7 @@
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import { BEAT } from "../trace/leg.ts";
-import type { Chapter, ShownScene } from "./chapter-data.ts";
+import type { Chapter, EvaluatedPrediction, ShownScene } from "./chapter-data.ts";
 import type { TimeSpan } from "./replay.ts";
 import type { TimeScale, TimeScaleSegment } from "./time-scale.ts";
 
@@ -27,6 +27,8 @@ const READING_WHILE_WATCHING = 0.5;
 const REST_SECONDS_MIN = 3;
 /** With Play, a turn rests for this long, and then gives its hint. */
 const TURN_SECONDS = 20;
+/** With Play, a question rests for its reading time and for this long, and is then skipped. */
+const THINKING_SECONDS = 2;
 /** The least playback time of the way to a still. */
 const APPROACH_SECONDS = 2;
 /** Nothing can be seen to move in a shorter span, so it is not stretched. */
@@ -43,19 +45,21 @@ export function readingSeconds({ title, text }: Pick<ShownScene, "title" | "text
   return Math.max(english, chinese) + GLANCE_SECONDS;
 }
 
-/**
- * @param speed the script's base speed
- * @param atBaseSpeed the start times of the segments that were reset to the base speed
- */
-export function timeScaleOf(
-  { scenes, slowed }: Chapter,
-  speed: number,
-  atBaseSpeed: readonly Micros[] = [],
-): TimeScale {
+export interface Pacing {
+  /** The start times of the segments that were reset to the base speed. */
+  readonly atBaseSpeed?: readonly Micros[];
+  /** Whether there is time for the scenes' questions, and for their answers. */
+  readonly asks?: boolean | undefined;
+}
+
+/** @param speed the script's base speed */
+export function timeScaleOf({ scenes, slowed }: Chapter, speed: number, pacing: Pacing = {}): TimeScale {
+  const { atBaseSpeed = [], asks } = pacing;
   const speeds = { slowed, baseRate: speed * SECOND, atBaseSpeed };
   let starts = 0;
   return scenes.flatMap((shown, scene) => {
-    const pieces = shown.rests ? aroundStill(shown, speeds) : piecesOf(shown, speeds, readingSeconds(shown));
+    const told = shown.rests ? aroundStill(shown, speeds) : piecesOf(shown, speeds, readingSeconds(shown));
+    const pieces = asks ? told.flatMap((piece) => withQuestions(piece, shown.ask, scenes[scene + 1]?.ask)) : told;
     return pieces.map((piece) => {
       const segment = { ...piece, scene, starts };
       starts += piece.lasts;
@@ -66,6 +70,17 @@ export function timeScaleOf(
 
 const secondsOf = (pieces: readonly Pick<Piece, "lasts">[]): number =>
   pieces.reduce((sum, { lasts }) => sum + lasts, 0);
+
+/** A rest is longer if it shows an answer, and is followed by the question about the next scene. */
+function withQuestions(piece: Piece, answered?: EvaluatedPrediction, asked?: EvaluatedPrediction): Piece[] {
+  if (piece.phase !== "rest") return [piece];
+  const explaining = answered ? readingSeconds({ title: ["", ""], text: answered.why }) - GLANCE_SECONDS : 0;
+  const rest = { ...piece, lasts: piece.lasts + explaining };
+  if (asked === undefined) return [rest];
+  const choices = (language: 0 | 1): string => asked.choices.map((label) => label[language]).join(" ");
+  const reading = readingSeconds({ title: asked.question, text: [choices(0), choices(1)] });
+  return [rest, { ...piece, phase: "question", lasts: reading + THINKING_SECONDS }];
+}
 
 function aroundStill(scene: ShownScene, speeds: Speeds): Piece[] {
   const { stillTime: still, turn, moment } = scene;

@@ -136,7 +136,7 @@ describe("the first story", () => {
     const changed = timeScale.filter(({ scene, speedChange }) => scene > 0 && speedChange !== null);
     expect(changed.slice(0, 2).map(({ speedChange }) => speedChange)).toEqual(["fast", "slow"]);
     const { from = 0, to = 0 } = changed[0] ?? {};
-    const reset = timeScaleOf(chapter, 1, [from]).find((segment) => segment.from === from);
+    const reset = timeScaleOf(chapter, 1, { atBaseSpeed: [from] }).find((segment) => segment.from === from);
     expect(reset).toMatchObject({ speedChange: null, lasts: (to - from) / SECOND });
     for (const scene of chapter.scenes)
       expect(instantAt(timeScale, playbackTimeAt(timeScale, scene.from))).toBe(scene.from);

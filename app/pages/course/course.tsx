@@ -7,10 +7,13 @@ import { END_CARD_PATH, passFocusOn, takeFocus } from "../../shared/next-step.ts
 import { siteUrl } from "../../shared/url/site.ts";
 import type { StepButton, Steps } from "../../views/story/controls/transport.tsx";
 
+const ESSENTIALS = COURSE.findIndex(({ hasEndCard }) => hasEndCard) + 1;
+
 export const COURSE_MESSAGES = defineMessages({
   en: {
     course: "Course",
-    step: (place: number) => `Step ${place} of ${COURSE.length}`,
+    step: (place: number) =>
+      place <= ESSENTIALS ? `Lesson ${place} of ${ESSENTIALS}` : `Step ${place} of ${COURSE.length}`,
     back: "Back",
     backTo: (topic: string) => `Back to “${topic}”`,
     next: "Next: ",
@@ -21,7 +24,7 @@ export const COURSE_MESSAGES = defineMessages({
   },
   zh: {
     course: "课程",
-    step: (place) => `第 ${place} 课，共 ${COURSE.length} 课`,
+    step: (place) => `第 ${place} 课，共 ${place <= ESSENTIALS ? ESSENTIALS : COURSE.length} 课`,
     back: "后退",
     backTo: (topic) => `回到“${topic}”`,
     next: "下一步：",

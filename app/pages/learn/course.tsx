@@ -91,7 +91,7 @@ export function Essentials({ steps }: Props) {
 
 /** With all its chapters, and every turn answered at once. */
 const playingSeconds = ({ chapters, script }: StoryOutcome): number =>
-  chapters.reduce((sum, chapter) => sum + lengthOf(timeScaleOf(chapter, script.speed)), 0);
+  chapters.reduce((sum, chapter) => sum + lengthOf(timeScaleOf(chapter, script.speed, { asks: true })), 0);
 
 export function Chapters({ steps }: Props) {
   return (

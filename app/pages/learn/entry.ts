@@ -62,7 +62,10 @@ export function scenesOf({ chapters }: StoryOutcome) {
 }
 
 export function minutesOf({ chapters, script }: StoryOutcome): number {
-  const seconds = chapters.reduce((sum, chapter) => sum + lengthOf(timeScaleOf(chapter, script.speed)), 0);
+  const seconds = chapters.reduce(
+    (sum, chapter) => sum + lengthOf(timeScaleOf(chapter, script.speed, { asks: true })),
+    0,
+  );
   return Math.max(1, Math.round(seconds / 60));
 }
 

@@ -14,7 +14,7 @@ import { Sliders } from "./sliders.tsx";
 import { Axis, FullLegend } from "./thumbnail.tsx";
 
 /** Offered for a query that finds nothing. */
-const STARTING_POINTS = ["first-election", "one-put", "pause-open-write"];
+const STARTING_POINTS = ["first-election", "one-put", "fencing"];
 
 /** The search loads the rows of cases, comparisons and sliders when it is first used. */
 export function ListPage({ lessons, cases, sliders }: LearnInput) {

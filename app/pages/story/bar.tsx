@@ -15,12 +15,13 @@ import css from "./bar.module.css";
 import { LoadFailed } from "./branches.tsx";
 import type { DrawerProps } from "./drawer.tsx";
 import { LESSON_MESSAGES } from "./messages.ts";
+import { OtherWhy } from "./why.tsx";
 
 const Drawer = lazy<ComponentType<DrawerProps>>(() => import("./drawer.tsx").catch(() => ({ default: LoadFailed })));
 
 /** A phone's page scrolls, so the result of a step or a fault could be told above the screen. */
 function showHeadline({ target }: MouseEvent): void {
-  if (target instanceof Element && target.closest("[data-step], [role=group] button"))
+  if (target instanceof Element && target.closest("[data-step], [role=group] button:not([aria-haspopup])"))
     document.querySelector("[data-scene]")?.scrollIntoView({ block: "nearest" });
 }
 
@@ -44,7 +45,9 @@ export function Bar({ place }: { readonly place: number }) {
           </>
         )}
       </Bands>
-      <Faults />
+      <Faults>
+        <OtherWhy />
+      </Faults>
       <Button ref={opener} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {LESSON_MESSAGES[strings.lang].allScenes}
       </Button>
@@ -76,6 +79,7 @@ function useSteps(place: number): Steps {
         : nextButton(lead, messages.detours[move.kind], run);
   return {
     back: back === null ? outer.back : { children: backLabel, onClick: () => void back() },
-    next: { ...next, "aria-busy": isBusy },
+    // During a question, the choices are the buttons that stand out.
+    next: { ...next, "aria-busy": isBusy, look: move?.kind === "skip-question" ? undefined : "solid" },
   };
 }

@@ -6,7 +6,7 @@ import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
 import { loadStoryLang } from "./language.ts";
 
-export function StoryHeader({ children }: { readonly children?: ReactNode }) {
+export function StoryHeader() {
   const player = useReplayPlayback();
   const [dialog, setDialog] = useState<ReactNode>(null);
   const messages = useMessages(HEADER_MESSAGES);
@@ -47,9 +47,7 @@ export function StoryHeader({ children }: { readonly children?: ReactNode }) {
         menu={menu}
         loadLang={loadStoryLang}
         onShare={() => void open("share").catch(fail)}
-      >
-        {children}
-      </Header>
+      />
       {dialog}
     </>
   );

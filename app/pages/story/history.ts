@@ -3,8 +3,9 @@ import * as v from "valibot";
 import { CommandSchema, integer } from "../../../engine/index.ts";
 import { stepOfStory } from "../../../engine/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
+import { shownAnswer } from "../../playback/replay/predictions.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
-import { finishSteps } from "../../shared/progress.ts";
+import { finishSteps, savePredictions } from "../../shared/progress.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { ownStory, siteUrl } from "../../shared/url/site.ts";
@@ -29,6 +30,7 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
     } else if (queryParam("autoplay") === "0") player.showStill(player.state.scene);
   }
   keepProgress(player);
+  keepPrediction(player);
   let saved = "";
   // An action in the past replaces the later ones, so their number may stay the same.
   let savedActions = player.state.replay.userActions;
@@ -54,6 +56,18 @@ function keepProgress(player: ReplayPlayback): void {
   };
   check();
   player.subscribe(check);
+}
+
+/** A reader who has seen the answer cannot predict it, so on each visit only the first reply counts. */
+function keepPrediction(player: ReplayPlayback): void {
+  let isAnswered = false;
+  player.subscribe(() => {
+    const { answer } = shownAnswer(player.state) ?? {};
+    if (isAnswered || answer === undefined) return;
+    isAnswered = true;
+    const choice = player.state.guess?.choice ?? null;
+    if (choice !== null) savePredictions({ [player.story.id]: choice === answer });
+  });
 }
 
 function savePlace(player: ReplayPlayback): void {

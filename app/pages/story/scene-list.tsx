@@ -1,9 +1,11 @@
 /** All scenes of a story, chapter by chapter. Those that the reader has passed in this chapter also have their text. */
 import type { Edge, Localized } from "../../../engine/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
+import { hidesTitles } from "../../playback/replay/predictions.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
+import { PREDICTION_MESSAGES } from "../../views/story/prediction-messages.ts";
 import css from "./drawer.module.css";
 import { LESSON_MESSAGES } from "./messages.ts";
 
@@ -28,6 +30,7 @@ export function SceneList() {
   const { script } = player.story;
   const { first, scenes, heading } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
+  const isSecret = useReplayState(hidesTitles);
   const scripted = script.scenes.map((scene, index): Row => ({ ...scene, index }));
   const shown = scenes.map((scene, place): Row => ({ ...scene, place }));
   const after = first + shown.filter(({ index }) => index !== null).length;
@@ -40,8 +43,10 @@ export function SceneList() {
     <ol className={css["scenes"]} aria-label={strings.scenes}>
       {rows.map((row, i) => {
         const { index, edge, title, text, place } = row;
-        const above = headingOf(row);
-        const label = edge ? strings.edges[edge] : strings.of(title);
+        const isHidden = isSecret && i > first + now;
+        const above = isHidden ? undefined : headingOf(row);
+        const told = edge ? strings.edges[edge] : strings.of(title);
+        const label = isHidden ? PREDICTION_MESSAGES[strings.lang].hiddenTitle : told;
         const isCurrent = place === now;
         return (
           <li

@@ -2,10 +2,14 @@
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
+import type { EvaluatedPrediction } from "../../../engine/replay.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
+import { shownQuestion } from "../../playback/replay/predictions.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
+import type { StoryStrings } from "../../views/stage/words/strings.ts";
+import { PREDICTION_MESSAGES } from "../../views/story/prediction-messages.ts";
 import { useTalkStrings } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";
@@ -23,6 +27,10 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
   const { presentation, black } = useStore(talk.store);
   const scene = useStore(presentation.store, ({ chapter, scene }) => chapter.scenes[scene]);
   const index = useStore(presentation.store, sceneIndex);
+  const question = useStore(presentation.store, shownQuestion);
+  const coming = useStore(presentation.store, ({ chapter, scene }) =>
+    presentation.asksNext() ? chapter.scenes[scene + 1]?.ask : undefined,
+  );
   const next = useNext(talk, presentation);
   useEffect(() => void Object.assign(into.ownerDocument, { title: talkStrings.notes }), [into, talkStrings]);
   if (scene === undefined) return null;
@@ -31,28 +39,56 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
       <Clocks minutes={minutes} />
       <main className={css["notes"]}>
         <h1>
-          <SceneNumber n={index + 1} edge={scene.edge} present /> {strings.of(scene.title)}
+          <SceneNumber n={index + 1} edge={scene.edge} present /> {strings.of(question?.question ?? scene.title)}
         </h1>
-        <p>{strings.of(scene.note ?? scene.text)}</p>
+        <p>{question ? answerOf(question, strings) : strings.of(scene.note ?? scene.text)}</p>
       </main>
       <aside>
         <h2>{black ? talkStrings.isBlack : talkStrings.audienceView}</h2>
         <div className={css["audienceView"]} inert aria-hidden>
           <div>{black ? null : <Slide key={presentation.story.id} presentation={presentation} />}</div>
         </div>
-        <h2>
-          {talkStrings.next}{" "}
-          <span>{next && (next.edge ? strings.edges[next.edge] : talkStrings.count(next.n, next.of))}</span>
-        </h2>
-        {next?.scene && <h3>{strings.of(next.scene.title)}</h3>}
-        <p>{next === null ? talkStrings.last : next?.scene && strings.of(next.scene.caption ?? next.scene.text)}</p>
+        {coming ? <NextQuestion ask={coming} /> : <NextStop next={next} />}
       </aside>
       <footer>
-        {next ? <Strip next={next} /> : null}
+        {next && !coming ? <Strip next={next} /> : null}
         <KeyList />
       </footer>
     </div>,
     into,
+  );
+}
+
+function answerOf({ choices, answer, why }: EvaluatedPrediction, { of, lang }: StoryStrings): string {
+  return `${PREDICTION_MESSAGES[lang].answer(of(choices[answer] ?? ["", ""]))} ${of(why)}`;
+}
+
+function NextQuestion({ ask }: { readonly ask: EvaluatedPrediction }) {
+  const { of } = useStoryStrings();
+  const talkStrings = useTalkStrings();
+  return (
+    <>
+      <h2>
+        {talkStrings.next} <span>{talkStrings.question}</span>
+      </h2>
+      <h3>{of(ask.question)}</h3>
+      <p>{ask.choices.map((label) => of(label)).join(" · ")}</p>
+    </>
+  );
+}
+
+function NextStop({ next }: { readonly next: Preview | undefined }) {
+  const strings = useStoryStrings();
+  const talkStrings = useTalkStrings();
+  return (
+    <>
+      <h2>
+        {talkStrings.next}{" "}
+        <span>{next && (next.edge ? strings.edges[next.edge] : talkStrings.count(next.n, next.of))}</span>
+      </h2>
+      {next?.scene && <h3>{strings.of(next.scene.title)}</h3>}
+      <p>{next === null ? talkStrings.last : next?.scene && strings.of(next.scene.caption ?? next.scene.text)}</p>
+    </>
   );
 }
 

@@ -38,8 +38,10 @@ export async function startTalk(
   addEventListener("hashchange", () => location.reload());
   const bundles = stories ?? (await storiesIn(given));
   if ("why" in bundles || "unknown" in bundles) return void renderRoot(root, <Chooser reason={bundles} />);
+  // An exported file may be shown where nobody can answer, and a released one keeps its number of clicks.
+  const asks = stories === undefined && !("talk" in html.dataset);
   const talk = new Talk(
-    bundles.map((bundle) => createPresentation(bundle, computeOnWorker, { loadViews: loadViewsFor })),
+    bundles.map((bundle) => createPresentation(bundle, computeOnWorker, { loadViews: loadViewsFor, asks })),
     leave,
   );
   await talk.begin(given.get("stop"));

@@ -3,7 +3,7 @@ import css from "./controls.module.css";
 
 type Props = Omit<ComponentProps<"button">, "className"> & {
   /** `solid` is the primary action, and `quiet` a secondary one. */
-  readonly look?: "solid" | "quiet";
+  readonly look?: "solid" | "quiet" | undefined;
   /** For an icon-only button, which needs an `aria-label`. */
   readonly square?: boolean;
 };

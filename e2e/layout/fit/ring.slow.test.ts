@@ -1,4 +1,5 @@
 /** The ring of the lessons on Raft, also after a reader's fault. Its facts are compared with the replay's own tracks. */
+import { isOnSubject } from "../../../app/pages/story/subject.ts";
 import { describe, expect, it } from "vitest";
 import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
@@ -111,9 +112,9 @@ it("the lesson on revisions suggests no question about the leader, until a fault
   const { player } = explorer;
   for (const index of player.story.script.scenes.keys()) {
     await player.reach(index);
-    expect(player.topic()).toBeNull();
+    expect([player.topic()?.kind, isOnSubject(player)]).toEqual(["leader", false]);
   }
   await player.dispatch(explorer.availableCommands[0]!);
   await player.seek(player.position().at + 1_000);
-  expect(player.topic()?.kind).toBe("no-leader");
+  expect([player.topic()?.kind, isOnSubject(player)]).toEqual(["no-leader", true]);
 });

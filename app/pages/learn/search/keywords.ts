@@ -43,6 +43,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
     "etcd lock, etcd distributed lock, queue, key prefix, lease heartbeat, starvation, lock contention, 饥饿",
   "pause-open-write": `distributed lock, gc pause, client pause, two holders, mutual exclusion, stale holder, lock expires,
     kleppmann, ddia, lost update, race`,
+  fencing: "gc pause, client pause, late write, lost update, kleppmann",
   "fencing-token": "fencing, sequencer, monotonic token, stale write, stale holder, kleppmann, ddia, 单调递增",
   "fence-the-read": "read modify write, lost update, oversell, inventory, 库存, 超卖, 秒杀",
   "redis-lock": `redis lock, redis distributed lock, redlock, lua script, unique value, release own lock, antirez,

@@ -74,6 +74,7 @@ export const EN = {
   ...MEMBERS_EN,
   clickServer: "Click a server to crash it.",
   moreFaults: "More faults",
+  crashHolder: "Crash the holder",
   isolateLeader: "Isolate the leader",
   crashMore: "Crash one more",
   applied: "applied",

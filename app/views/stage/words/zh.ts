@@ -96,6 +96,7 @@ export const ZH: typeof EN = {
     `${of} 台中的 ${has} 台${hasQuorum === undefined ? "在这一边" : hasQuorum ? "：多数派" : "：不足多数派"}`,
   clickServer: "点击服务器让它宕机。",
   moreFaults: "更多故障",
+  crashHolder: "让持有者宕机",
   isolateLeader: "隔离领导者",
   crashMore: "再宕机一台",
   applied: "已应用",

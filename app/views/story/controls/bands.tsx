@@ -1,7 +1,7 @@
 /** The short timeline in a story's bar. It has the two bands of the home page. */
 import { type ReactNode, useMemo } from "react";
 import type { TimeScale } from "../../../../engine/replay.ts";
-import { isAsking } from "../../../playback/replay/state.ts";
+import { knownUntil } from "../../../playback/replay/predictions.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
@@ -26,12 +26,10 @@ export function Bands({ children }: { readonly children: (scale: TimeScale) => R
   const [measure, size] = useSize();
   const replay = useReplayState((state) => state.replay);
   const timeScale = useReplayState((state) => state.timeScale);
-  const waits = useReplayState(isAsking);
   const scale = useMemo(() => evenScale(timeScale), [timeScale]);
   const rows = useMemo(() => storyBands(replay, lang), [replay, lang]);
   const whole = playbackAxis(scale, 0, size?.width ?? 0);
-  // While the story waits for the reader, the rest of the replay is not what will happen.
-  const axis = { ...whole, to: useReplayState(({ at }) => (waits ? at : whole.to)) };
+  const axis = { ...whole, to: useReplayState((state) => Math.min(whole.to, knownUntil(state))) };
   return (
     <div ref={measure} className={css["bands"]} data-bands="">
       {rows.map((bands, row) => (

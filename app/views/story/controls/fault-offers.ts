@@ -23,10 +23,10 @@ import type { StoryStrings } from "../../stage/words/strings.ts";
 export type Offer = readonly [label: string, command: Command | null];
 
 export interface FaultOffers {
-  /** The two faults that are worth trying first. */
-  readonly main: readonly [Offer, Offer];
+  /** Up to two faults that concern the story's subject. */
+  readonly main: readonly Offer[];
   readonly repair: Offer | undefined;
-  /** Three offers for each process. */
+  /** Three offers for each process, and the crash of a server that is not among those. */
   readonly menu: readonly Offer[];
 }
 
@@ -60,14 +60,25 @@ export function faultOffers(moment: Moment, { staging }: StoryScript): FaultOffe
       : replay.account.subject === "lock"
         ? [FAULT_MESSAGES[strings.lang].pauseHolder, commandFor(holder, "pause")]
         : named(moment, client, "pause");
+  const crash = serverCrash(moment);
+  const holderCrash: Offer = [strings.crashHolder, commandFor(holder, "crash")];
+  const main: readonly Offer[] = {
+    clients: [victim ? named(moment, victim, "crash") : holderCrash, second],
+    servers: client === undefined ? [crash, second] : [crash],
+    store: [],
+    any: [victim ? named(moment, victim, "crash") : crash, second],
+  }[staging?.subject ?? "any"];
   return {
-    main: [victim ? named(moment, victim, "crash") : serverCrash(moment), second],
+    main,
     repair: repairOf(moment, stopped.find(({ id }) => lastAction && id === targetOf(lastAction.command)) ?? stopped[0]),
-    menu: targets.flatMap((target) => [
-      named(moment, target, isDown(target.liveness) ? "restart" : "crash"),
-      named(moment, target, target.liveness === "paused" ? "resume" : "pause"),
-      isolation(moment, target),
-    ]),
+    menu: [
+      ...targets.flatMap((target) => [
+        named(moment, target, isDown(target.liveness) ? "restart" : "crash"),
+        named(moment, target, target.liveness === "paused" ? "resume" : "pause"),
+        isolation(moment, target),
+      ]),
+      ...(leader === null && crash[1] !== null && !main.includes(crash) ? [crash] : []),
+    ],
   };
 }
 

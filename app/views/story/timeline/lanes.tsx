@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { isAsking } from "../../../playback/replay/state.ts";
+import { knownUntil } from "../../../playback/replay/predictions.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
@@ -12,8 +12,7 @@ export function Lanes() {
   const { scenes } = useReplayState(({ chapter }) => chapter);
   const replay = useReplayState((state) => state.replay);
   const timeScale = useReplayState((state) => state.timeScale);
-  // While the story waits for the reader, the rest of the replay is not what will happen.
-  const end = useReplayState((state) => (isAsking(state) ? state.at : Number.POSITIVE_INFINITY));
+  const end = useReplayState(knownUntil);
   const lanes = useMemo(
     () =>
       timelineLanes(replay, lang, scenes).map((lane) => ({

@@ -1,4 +1,5 @@
 import { lengthOf, type TimeScale } from "../../../../engine/replay.ts";
+import { hidesTitles } from "../../../playback/replay/predictions.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
@@ -16,9 +17,11 @@ export function SceneMarks({ scale, times }: Props) {
   const player = useReplayPlayback();
   const { scenes } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
+  const isSecret = useReplayState(hidesTitles);
+  const titles = scenes.map(({ title }, i) => (isSecret && i > now ? "?" : strings.of(title)));
   return (
     <div className={css["marks"]}>
-      {scenes.map(({ index, edge, title }, i) => (
+      {scenes.map(({ index, edge }, i) => (
         <div
           key={i}
           style={{ width: `${(100 * lengthOf(scale.filter(({ scene }) => scene === i))) / lengthOf(scale)}%` }}
@@ -26,8 +29,8 @@ export function SceneMarks({ scale, times }: Props) {
           <button
             type="button"
             tabIndex={-1}
-            title={strings.of(title)}
-            aria-label={index === null ? strings.of(title) : strings.scene(index + 1, strings.of(title))}
+            title={titles[i]}
+            aria-label={index === null ? titles[i] : strings.scene(index + 1, titles[i] ?? "")}
             onClick={() => void player.show(i)}
           >
             <SceneNumber n={index === null ? null : index + 1} edge={edge} present={i === now} />

@@ -37,7 +37,7 @@ export const REVISIONS: ScriptedStory = {
     titleClaims: [],
     topic: ["Revisions, transactions and compaction", "revision、事务与压缩"],
     poster: 2.55,
-    staging: { detail: "key-numbers" },
+    staging: { subject: "store", detail: "key-numbers" },
     speed: 0.06,
     scenes: [
       {
@@ -95,6 +95,24 @@ export const REVISIONS: ScriptedStory = {
       },
       {
         when: { is: "typed", text: "del" },
+        ask: {
+          question: [
+            "We delete the price, and put it again. What is its version?",
+            "删除 price，再 put 一次。它的 version 是多少？",
+          ],
+          choices: [
+            {
+              label: ["1", "1"],
+              fact: numbers(6, 6, 1),
+              why: [
+                "A delete ends the key, so the put creates a new one.",
+                "删除终结了这个键，所以 put 创建的是一个新键。",
+              ],
+            },
+            { label: ["4", "4"], fact: numbers(2, 6, 4) },
+            { label: ["5", "5"], fact: numbers(2, 6, 5) },
+          ],
+        },
         title: ["A delete is a change too.", "删除也是一次修改。"],
         text: [
           "It leaves a mark at revision 5, a tombstone. The next put creates the key anew: its create_revision is 6, and its version is 1 again.",

@@ -3,6 +3,7 @@ import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
 import { FENCE_THE_READ } from "./fence-the-read.ts";
+import { FENCING } from "./fencing.ts";
 import { FENCING_TOKEN } from "./fencing-token.ts";
 import { JOB_ELECTION } from "./job-election.ts";
 import { LEASE } from "./lease.ts";
@@ -29,6 +30,7 @@ export const LOCK_STORIES: readonly ScriptedStory[] = [
   THUNDERING_HERD,
   REDIS_LOCK,
   VERSION_COLUMN,
+  FENCING,
 ];
 
 /** Uses of etcd other than locking. */

@@ -42,6 +42,7 @@ export const called = (who: ProcessId, word: string, count = 1): Fact => ({ is: 
 export const numbered = (who: ProcessId, order: number): Fact => ({ is: "numbered", who, order });
 export const sees = (who: ProcessId, ...whom: ProcessId[]): Fact => ({ is: "sees", who, whom });
 export const wronglyBelieves = (who: ProcessId): Fact => all(believes(who), not(holds(who)));
+export const onlyBelieves = (who: ProcessId, other: ProcessId): Fact => all(believes(who), not(believes(other)));
 export const OVERLAP: Fact = { is: "overlap" };
 export const NEVER_TWO = never<Fact>({ is: "overlapped" });
 export const NO_LOST_UPDATE = never<Fact>({ is: "lost-update" });

@@ -44,7 +44,7 @@ export const THUNDERING_HERD: ScriptedStory = {
     topic: ["Herd effect in ZooKeeper", "ZooKeeper 的惊群效应"],
     poster: 1.76,
     speed: 0.25,
-    staging: { order: ["No.", "序号"] },
+    staging: { subject: "clients", order: ["No.", "序号"] },
     scenes: [
       {
         when: 0,

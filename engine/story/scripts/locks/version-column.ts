@@ -23,6 +23,7 @@ export const VERSION_COLUMN: ScriptedStory = {
     poster: 3,
     speed: 1,
     staging: {
+      subject: "clients",
       lines: [
         { text: ["read", "读取"], steps: ["read"] },
         { text: ["add one", "加一"], steps: ["think"] },

@@ -6,6 +6,9 @@ import type { ScriptedStory } from "../../story-data.ts";
 import { leads } from "../facts.ts";
 import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 
+/** The tally would say how many votes are needed, which the reader is about to be asked. */
+const BEFORE_MAJORITY = { ...RING_ALONE, hides: ["logs", "majority"] } as const;
+
 export const FIRST_ELECTION: ScriptedStory = {
   id: "first-election",
   spec: cluster(1, { members: 5, timing: "wide" }),
@@ -54,7 +57,7 @@ export const FIRST_ELECTION: ScriptedStory = {
           all({ is: "roles", role: "candidate", count: 1, term: 1 }, { is: "votes", who: N5, count: 1 }),
           { is: "sent", kind: "vote-request", from: N5 },
         ],
-        ...RING_ALONE,
+        ...BEFORE_MAJORITY,
         still: 0.1385, // the requests are on their way
         pace: [{ to: { is: "sent", kind: "vote-granted" }, seconds: 9 }],
       },
@@ -69,11 +72,23 @@ export const FIRST_ELECTION: ScriptedStory = {
           { is: "roles", role: "follower", count: 4, term: 1 },
           { is: "votes", who: N5, count: 2 },
         ],
-        ...RING_ALONE,
+        ...BEFORE_MAJORITY,
         pace: [{ to: { is: "leads", who: N5 }, seconds: 11 }],
       },
       {
         when: { is: "leads", who: N5 },
+        ask: {
+          question: ["How many votes does n5 need to lead?", "n5 需要几票才能当选？"],
+          choices: [
+            {
+              label: ["Three", "三票"],
+              fact: { is: "elected", votes: 3 },
+              why: ["The other two votes cannot elect anybody else.", "剩下的两票选不出别人。"],
+            },
+            { label: ["Four", "四票"], fact: { is: "elected", votes: 4 } },
+            { label: ["All five", "全部五票"], fact: { is: "elected", votes: 5 } },
+          ],
+        },
         title: ["Three of five make it the leader.", "五票得三票，当选领导者。"],
         text: [
           "That is a majority, or quorum, so n5 does not wait for the rest. Only two votes are left, so nobody else can win this term.",

@@ -7,6 +7,8 @@ import type { ScriptedStory } from "../../story-data.ts";
 import { commitIndex, confirmed, copies, down, leads, matchIndex } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 
+/** The leader counts its own copy too. */
+const replies = (count: number): Fact => ({ is: "acknowledged", who: N1, entry: "x", count: count + 1 });
 const APPLIED_BY_FOLLOWERS = all(...[N2, N3].map((who): Fact => ({ is: "applied", who, entry: "x" })));
 
 export const LOG_REPLICATION: ScriptedStory = {
@@ -70,6 +72,21 @@ export const LOG_REPLICATION: ScriptedStory = {
       },
       {
         when: commitIndex(N1, 2),
+        ask: {
+          question: ["How many replies does n1 need before “x” is final?", "n1 要收到几个回复，“x”才算定下来？"],
+          choices: [
+            { label: ["None", "一个也不用"], fact: replies(0) },
+            {
+              label: ["One", "一个"],
+              fact: replies(1),
+              why: [
+                "Its own copy counts, and two of three are a majority.",
+                "它自己那份也算，三台中的两台就是多数派。",
+              ],
+            },
+            { label: ["Both", "两个"], fact: replies(2) },
+          ],
+        },
         title: ["One reply makes a majority: “x” is committed.", "一个回复就凑足多数派：“x”已提交。"],
         text: [
           "Committed means final. matchIndex records what each follower has. With two copies, n1 moves commitIndex to 2. It applies “x”: it carries the write out.",

@@ -39,7 +39,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
     topic: ["Kubernetes leader election (Lease, client-go)", "Kubernetes Lease、client-go 选主"],
     poster: 3.5,
     speed: 1,
-    staging: { victim: A },
+    staging: { subject: "clients", victim: A },
     scenes: [
       {
         when: believes(A),

@@ -25,7 +25,7 @@ export const POSTGRES_POOL: ScriptedStory = {
     topic: ["Advisory locks and PgBouncer (pg_advisory_lock)", "咨询锁与 PgBouncer（pg_advisory_lock）"],
     poster: 5.5453,
     speed: 1,
-    staging: { victim: A },
+    staging: { subject: "clients", victim: A },
     scenes: [
       {
         when: believes(A),

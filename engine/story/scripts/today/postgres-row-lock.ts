@@ -27,7 +27,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
     topic: ["Row locks (SELECT … FOR UPDATE)", "行锁（SELECT … FOR UPDATE）"],
     poster: 8,
     speed: 1,
-    staging: { victim: A },
+    staging: { subject: "clients", victim: A },
     scenes: [
       {
         when: believes(A),

@@ -26,6 +26,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
     poster: 4.5424,
     speed: 1,
     staging: {
+      subject: "clients",
       lines: [
         { text: ["SELECT", "SELECT"], steps: ["read", "again", "pause"] },
         { text: ["add one", "加一"], steps: ["think"] },

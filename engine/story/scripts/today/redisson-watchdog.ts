@@ -39,7 +39,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
     topic: ["Redisson watchdog and leaseTime", "Redisson、看门狗、leaseTime"],
     poster: 10.0153,
     speed: 1,
-    staging: { victim: A },
+    staging: { subject: "clients", victim: A },
     scenes: [
       {
         when: believes(A),

@@ -98,7 +98,8 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
     hasLogs
       ? withLogs(content, layout, raft, { labels, named, marked, hasDiverged })
       : ringAlone(content, layout, raft, labels);
-  const tally = election && tallyFace(parts, election, layout.votes, labels);
+  const tally =
+    election && tallyFace(parts, election, layout.votes, { labels, hasMajority: !hides.includes("majority") });
   const solids = [...content.places.values(), ...(tally ? [tally.box] : [])];
   const scene = withRaft(content, { clients: null, store: null }, solids, adapt);
   return { scene: { ...scene, layout, faces: { ...scene.faces, callers, tally } }, incident: null };

@@ -17,6 +17,12 @@ export interface TallyFace extends Figure {
   readonly label: string;
 }
 
+interface TallyOptions {
+  readonly labels: Labels;
+  /** Whether it says and marks how many votes are needed. */
+  readonly hasMajority: boolean;
+}
+
 type Slot = ReturnType<typeof slotsOf>[number];
 
 interface SlotLook extends PlateLook {
@@ -48,7 +54,8 @@ const LOOKS: Readonly<Record<Slot["state"], SlotLook>> = {
 };
 
 /** Null if the room is too low, or the configuration is joint: one row of slots cannot show two majorities. */
-export function tallyFace(moment: Moment, election: Election, room: Box, labels: Labels): TallyFace | null {
+export function tallyFace(moment: Moment, election: Election, room: Box, options: TallyOptions): TallyFace | null {
+  const { labels, hasMajority } = options;
   const { view, ruler, language } = moment;
   const [shown] = election.rivals;
   const [voters, outgoing] = shown.halves;
@@ -67,7 +74,11 @@ export function tallyFace(moment: Moment, election: Election, room: Box, labels:
   const counted = words(ruler, count, HEADING, "asking");
   const heading = words(ruler, title, HEADING, "ink", { room: inner.width - counted.width - 6 });
   const resultRoom = inner.width - heading.width - counted.width - 12;
-  const ending = row(4, counted, words(ruler, ruler.fit([result, ""], SMALL, resultRoom), SMALL, "ink-2"));
+  const ending = row(
+    4,
+    counted,
+    words(ruler, ruler.fit([hasMajority ? result : "", ""], SMALL, resultRoom), SMALL, "ink-2"),
+  );
   const head = { ...inner, y: room.y + 3, height: SLOT.y - 4 };
 
   const sentences = explainVotes(language, shown, election.traffic, labels).map((sentence) =>
@@ -93,7 +104,7 @@ export function tallyFace(moment: Moment, election: Election, room: Box, labels:
       ...placeIn(heading, head, "start"),
       ...placeIn(ending, head, "end"),
       ...boxes.flatMap((slotBox, i) => slotMarks(moment, slots[i] as Slot, slotBox, hasCaptions ? captions[i] : "")),
-      plate({ ...line, width: 2, height: SLOT.height + 4 }, { fill: "ink" }),
+      ...(hasMajority ? [plate({ ...line, width: 2, height: SLOT.height + 4 }, { fill: "ink" })] : []),
       ...reasons.marks,
     ],
   };

@@ -1,0 +1,100 @@
+import { describe, expect, it } from "vitest";
+import type { ProcessId } from "../../../engine/index.ts";
+import { FENCING } from "../../../engine/story/scripts/locks/fencing.ts";
+import { replayOf } from "../../../scripts/test/replays.ts";
+import { computeInPage } from "../testing.ts";
+import { backMove, nextMove } from "./moves.ts";
+import { hidesTitles, knownUntil, shownAnswer, shownQuestion } from "./predictions.ts";
+import { Presentation } from "./presentation.ts";
+import { ReplayPlayer } from "./replay-player.ts";
+import { sceneIndex } from "./state.ts";
+
+const bundle = { story: FENCING, replay: replayOf(FENCING) };
+
+function shown({ state }: ReplayPlayer) {
+  const part = shownQuestion(state) ? " question" : shownAnswer(state) ? " answer" : "";
+  return `${sceneIndex(state) + 1}${part}`;
+}
+
+describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
+  async function atQuestion() {
+    const player = new ReplayPlayer(bundle, computeInPage, { autoplay, asks: true });
+    player.showStill(1);
+    expect(nextMove(player)?.kind).toBe("question");
+    await nextMove(player)?.run();
+    player.pass(1_000);
+    return player;
+  }
+
+  it("waits at the question, on the still before it, and hides what follows", async () => {
+    const player = await atQuestion();
+    const { state } = player;
+    expect([shown(player), state.at]).toEqual(["2 question", state.chapter.scenes[1]!.stillTime]);
+    expect([nextMove(player)?.kind, hidesTitles(state), knownUntil(state)]).toEqual([
+      "skip-question",
+      true,
+      state.at + 1,
+    ]);
+  });
+
+  it("plays to the answer after a choice, which cannot be changed there", async () => {
+    const player = await atQuestion();
+    player.guess(1);
+    player.pass(1_000);
+    player.guess(2);
+    expect([shown(player), player.state.guess?.choice, knownUntil(player.state)]).toEqual(["3 answer", 1, Infinity]);
+  });
+
+  it("skips the question with Next, and leaves it with Back", async () => {
+    const skipping = await atQuestion();
+    await nextMove(skipping)?.run();
+    skipping.pass(1_000);
+    expect([shown(skipping), skipping.state.guess?.choice]).toEqual(["3 answer", null]);
+    const leaving = await atQuestion();
+    await backMove(leaving)?.();
+    expect(shown(leaving)).toBe("2");
+  });
+
+  it("shows no answer to a reader who has not seen the question, or who has changed the run since", async () => {
+    const jumping = new ReplayPlayer(bundle, computeInPage, { autoplay, asks: true });
+    jumping.showStill(2);
+    expect(shown(jumping)).toBe("3");
+    const acting = await atQuestion();
+    await acting.dispatch({ type: "crash", process: "n2" as ProcessId });
+    acting.showStill(acting.state.chapter.scenes.findIndex(({ index }) => index === 2));
+    expect(shown(acting)).toBe("3");
+  });
+});
+
+it("Play shows the question and its answer without a click", () => {
+  const player = new ReplayPlayer(bundle, computeInPage, { autoplay: false, asks: true });
+  const seen = new Set<string>();
+  player.play();
+  for (; player.state.playing; player.pass(0.1)) seen.add(shown(player));
+  expect([...seen]).toEqual(["1", "2", "2 question", "3", "3 answer"]);
+});
+
+describe("a clicker", () => {
+  async function clicks(asks: boolean, directions: readonly ("next" | "back")[]) {
+    const presentation = new Presentation(bundle, computeInPage, { autoplay: true, asks });
+    await presentation.go(1);
+    const seen = [];
+    for (const direction of directions) {
+      await presentation[direction]();
+      presentation.pass(1_000);
+      seen.push(`${shown(presentation)} at stop ${presentation.progress.getState().stop + 1}`);
+    }
+    return seen;
+  }
+
+  it("asks the room, and then answers, without renumbering the stops", async () =>
+    expect(await clicks(true, ["next", "back", "next", "next", "back"])).toEqual([
+      "2 question at stop 2",
+      "2 at stop 2",
+      "2 question at stop 2",
+      "3 answer at stop 3",
+      "2 at stop 2",
+    ]));
+
+  it("leaves the question out of a deck", async () => expect(await clicks(false, ["next"])).toEqual(["3 at stop 3"]));
+});

@@ -1,0 +1,31 @@
+/** What a lesson or a talk shows of a prediction: first its question, and then its answer. */
+import type { Micros } from "../../../engine/index.ts";
+import type { EvaluatedPrediction } from "../../../engine/replay.ts";
+import { isAsking, questionRest, type ReplayState, sceneStill } from "./state.ts";
+
+/** It takes the caption's place, and stays there while the run travels to the scene that it is about. */
+export function shownQuestion(state: ReplayState): EvaluatedPrediction | undefined {
+  const { starts = Infinity } = questionRest(state) ?? {};
+  return state.playbackTime >= starts ? state.chapter.scenes[state.scene + 1]?.ask : undefined;
+}
+
+/** An answer is shown from its scene's still on, and only to somebody who has seen the question. */
+export function shownAnswer(state: ReplayState): EvaluatedPrediction | undefined {
+  const { index, ask } = state.chapter.scenes[state.scene] ?? {};
+  return state.guess?.index === index && state.playbackTime >= sceneStill(state, state.scene) ? ask : undefined;
+}
+
+/** Whether the titles after the scene on screen would give an answer away. */
+export const hidesTitles = (state: ReplayState): boolean => questionRest(state) !== undefined;
+
+/**
+ * The story time at which a timeline ends. While a turn waits for the reader, the rest of the replay is not what will
+ * happen. And until the run has answered a question, whatever follows that question would give the answer away.
+ */
+export function knownUntil(state: ReplayState): Micros {
+  if (isAsking(state)) return state.at;
+  const open = state.timeScale.find(
+    ({ phase, scene }) => phase === "question" && state.playbackTime < sceneStill(state, scene + 1),
+  );
+  return open === undefined ? Infinity : Math.max(open.from, state.at) + 1;
+}
