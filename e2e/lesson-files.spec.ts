@@ -9,7 +9,16 @@ import { SITE } from "./site.ts";
 test.use({ frameClock: FAST });
 
 // One lesson for each kind of stage.
-const STAGES = ["first-election", "one-put", "lease", "setnx-lock", "zookeeper-lock", "log-replication", "watch"];
+const STAGES = [
+  "tour",
+  "first-election",
+  "one-put",
+  "lease",
+  "setnx-lock",
+  "zookeeper-lock",
+  "log-replication",
+  "watch",
+];
 
 for (const path of [...STAGES.map((id) => `story/${id}/index.html`), "story/whole-stack/zh.html"])
   test(`${path} moves with only the files that it names, which its budget counts`, async ({ page }) => {

@@ -66,6 +66,7 @@ export const OUTCOMES: Readonly<Record<string, (state: Snapshot) => boolean>> = 
   "pause-open-write": isLeaderStopped,
   "crash-the-leader": isLeaderStopped,
   "lease-and-leader": isLeaderStopped,
+  tour: isLeaderStopped,
   "whole-stack": isLeaderStopped,
   minority: ({ cuts }) => cuts.size === 0,
   "redis-lock": hasTwoOwners,

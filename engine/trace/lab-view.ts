@@ -34,7 +34,9 @@ export type LabGoal =
   /** An entry in a service registry, which any number of clients can have. */
   | "listing"
   /** A write to a row that is unchanged since the client read it. */
-  | "version";
+  | "version"
+  /** An increment of the shared counter, which nothing protects. */
+  | "counter";
 
 /** How a client stands to the lock: what it believes, together with what the servers have. */
 export type Standing =

@@ -10,6 +10,7 @@ import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
 import { etcdStack } from "./stack/etcd/stack.ts";
 import { etcdLockScenes } from "./stack/folded/etcd-scenes.ts";
 import { terminalScenes } from "./stack/lesson/terminal-scenes.ts";
+import { plainScenes } from "./stack/plain/scenes.ts";
 import { redisScenes } from "./stack/redis/scenes.ts";
 import { redisStack } from "./stack/redis/stack.ts";
 import { registerScenes } from "./stack/register/scenes.ts";
@@ -35,6 +36,7 @@ const SYSTEMS: Readonly<Record<PicturedSystem, DrawnSystem>> = {
 export const drawnSystemOf = (view: Mirror): DrawnSystem => SYSTEMS[present(picturedIn(view), "a run with a picture")];
 
 export const replayedScene: SceneMaker = (moment, ...rest) => {
+  if (moment.scene?.hides?.includes("details")) return plainScenes(moment, ...rest);
   const view = viewAt(moment.replay, moment.at);
   return (view.lab === null && view.etcd !== null ? terminalScenes : drawnSystemOf(view).scenes)(moment, ...rest);
 };

@@ -4,24 +4,30 @@ import type { Plot, Story, StoryScene } from "../../../engine/replay.ts";
 export type StagedStory = Pick<Story, "spec" | "hasStack" | "picture" | "script" | "reruns">;
 
 /** The views of a stage. `drawing` shows one layer, and the others several. Each is a download of its own. */
-export type Layers = "drawing" | "members" | "terminals" | PicturedSystem;
+export type Layers = "drawing" | "members" | "plain" | "terminals" | PicturedSystem;
 
 /** The run of a scene's chapter, unless that is the story's own run. */
 export function rerunAt({ script, reruns }: StagedStory, index: number): Plot | undefined {
   return reruns?.[script?.scenes.findLast(({ chapter }, i) => chapter && i <= index)?.branch ?? ""];
 }
 
-export function layersOf(story: StagedStory, show: StoryScene["show"] | undefined, rerun?: Plot): Layers {
+export function layersOf(
+  story: StagedStory,
+  scene: Pick<StoryScene, "show" | "hides"> | undefined,
+  rerun?: Plot,
+): Layers {
   const { spec, picture = "etcd" } = rerun ?? story;
   if (story.script?.staging?.opensMembers) return "members";
-  if (show !== "stack") return "drawing";
+  if (scene?.show !== "stack") return "drawing";
+  if (scene.hides?.includes("details")) return "plain";
   return spec.config.lab || picture === "register" ? picture : "terminals";
 }
 
 /** The views that one of a story's runs needs. The player's build packs those of its own run with the story. */
 export function allLayersOf(story: StagedStory, rerun?: Plot): Layers[] {
   const scenes = story.script?.scenes.filter((_, i) => rerunAt(story, i) === rerun);
-  const shows = scenes?.length ? scenes.map(({ show }) => show) : [story.script?.scenes[0]?.show];
-  if ((rerun ?? story).hasStack) shows.push("stack");
-  return [...new Set(shows.map((show) => layersOf(story, show, rerun)))];
+  const shown = scenes?.length ? scenes : [story.script?.scenes[0]];
+  const layers = shown.map((scene) => layersOf(story, scene, rerun));
+  if ((rerun ?? story).hasStack) layers.push(layersOf(story, { ...shown[0], show: "stack" }, rerun));
+  return [...new Set(layers)];
 }

@@ -13,6 +13,7 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   drawing: loadOnce(async () => (await import("./stage/drawing.tsx")).Drawing),
   members: loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers),
   etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
+  plain: loadOnce(async () => (await import("./stage/stack/story-plain.tsx")).StoryPlain),
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
   zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),
   register: loadOnce(async () => (await import("./stage/stack/story-register.tsx")).StoryRegister),

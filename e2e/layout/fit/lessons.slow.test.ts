@@ -34,6 +34,17 @@ const ROOMS = [
 
 /** The most seconds that a lesson may take with Play, and the texts of each still. One after a minus must be absent. */
 const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
+  tour: [
+    100,
+    "shared counter|0|read 0|-1|-wrote 1",
+    "1|read 0|wrote 1|it should be 2|-2",
+    "I have the lock.|0|read 0|-wrote 1",
+    "n1|n2|n3|leader|A holds the lock",
+    "A asks for the lock|B asks for the lock|I’m waiting for A.|0",
+    "leader|I have the lock.",
+    "crashed|leader|I have the lock.|A asks for the lock|0",
+    "2|read 0|wrote 1|read 1|wrote 2|A unlocks|crashed|-it should be 2",
+  ],
   "first-election": [
     80,
     "follower|term 0|-leader|-Votes for n5, term 1",

@@ -18,7 +18,8 @@ export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros):
   const { expiresAt = null, span = null, order = null, watches: watched = null } = entry ?? {};
   const watches = watched === "*" ? "all" : (lab.queue.find(({ identity }) => identity === watched)?.client ?? null);
   const names = namesOf(lab.lab as LabSystem);
-  const value = lab.goal === "version" ? variableOf(client, names.variables.value) : undefined;
+  const value =
+    lab.goal === "version" || lab.goal === "counter" ? variableOf(client, names.variables.value) : undefined;
   const { step = null, waits } = mainThreadOf(client) ?? {};
   return {
     liveness,

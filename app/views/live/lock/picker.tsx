@@ -95,8 +95,11 @@ export function LockMenu({ ref, lab, isShort = false, isInPicture = false, onCha
         <span className={isShort ? "sr-only" : css["label"]}>{messages.picker}</span>{" "}
         <span className={css["choice"]}>
           <b>
-            {current &&
-              (isShort || current.name.includes(current.system) ? current.name : `${current.system} · ${current.name}`)}
+            {current === undefined
+              ? find(`lab.system.${lab.system}`)
+              : isShort || current.name.includes(current.system)
+                ? current.name
+                : `${current.system} · ${current.name}`}
           </b>{" "}
           <span className={isShort ? "sr-only" : css["label"]}>{variantName(language, lab.system, lab.variant)}</span>
         </span>

@@ -62,6 +62,7 @@ function statementOf(strings: CardStrings, client: CardClient, account: Account,
   if (state === "not-started") return [says("nothing"), ""];
   if (client.isObserver) return observerText(strings, client, account, at);
   if (account.subject === "version") return counterText(strings, client, account, at);
+  if (account.subject === "counter") return [other(incrementText(strings, client)), ""];
   if (isClaimTrue(client) !== undefined) return [says("has"), answerTo(strings, client, account, at)];
   if (state === "acquiring") return [says("wants"), ""];
   if (standing === "unaware") return [says("waits"), strings.notToldYet];
@@ -128,6 +129,11 @@ function observerText({ lab }: CardStrings, { id }: CardClient, account: Account
   const missed = spansAt(account, at, ...BELIEFS).find(({ process }) => !whom.includes(process));
   const truth = dead ? lab.seesDead(clientName(dead.process)) : missed ? lab.misses(clientName(missed.process)) : "";
   return [other(lab.sees(observedText(account, text))), truth];
+}
+
+/** For a client that takes no lock, and so claims nothing. */
+function incrementText({ lab }: CardStrings, { state, value }: CardClient): string {
+  return value === undefined ? lab.reads : (state === "done" ? lab.wrote : lab.read)(value);
 }
 
 /** For a client that checks a version instead of locking: the value that it read, and the current value. */

@@ -67,7 +67,9 @@ function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { ac
     case "candidate":
       return account.isEnsemble ? messages.ensemble[kind](name) : messages[kind](name, term);
     case "holder":
-      return subject === "store" || subject === "register" ? text : messages.holder[subject](name);
+      return subject === "store" || subject === "register" || subject === "counter"
+        ? text
+        : messages.holder[subject](name);
     case "stale-holder":
       if (subject === "version") return messages.outdated;
       if (subject === "lead" || subject === "listing") return messages.withoutLock[subject].lost(name);

@@ -6,6 +6,7 @@ export function stringsFor<All extends StoryText>(
   strings: All,
   { account: { subject, reads } }: Pick<Replay, "account">,
 ): All {
-  const own = strings.lab.prizes[subject === "register" || subject === "store" ? "lock" : subject];
+  const own =
+    strings.lab.prizes[subject === "register" || subject === "store" || subject === "counter" ? "lock" : subject];
   return { ...strings, ...own, ...(reads && strings.counter), says: { ...strings.says, ...own.says } };
 }

@@ -29,13 +29,14 @@ export function Bands({ children }: { readonly children: (scale: TimeScale) => R
   const waits = useReplayState(isAsking);
   const scale = useMemo(() => evenScale(timeScale), [timeScale]);
   const rows = useMemo(() => storyBands(replay, lang), [replay, lang]);
+  const hasLeaders = useReplayState(({ chapter, scene }) => !chapter.scenes[scene]?.hides?.includes("servers"));
   const whole = playbackAxis(scale, 0, size?.width ?? 0);
   // While the story waits for the reader, the rest of the replay is not what will happen.
   const axis = { ...whole, to: useReplayState(({ at }) => (waits ? at : whole.to)) };
   return (
     <div ref={measure} className={css["bands"]} data-bands="">
       {rows.map((bands, row) => (
-        <BandRow key={row} {...{ bands, axis, nameOf }} />
+        <BandRow key={row} bands={row === 0 || hasLeaders ? bands : []} {...{ axis, nameOf }} />
       ))}
       <Playhead scale={scale} />
       {children(scale)}

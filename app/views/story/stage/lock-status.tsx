@@ -25,6 +25,7 @@ export function LockStatusBadge() {
   const row = useReplayState(({ at }) => rowAt(replay, at));
   const highlighted = useHighlight();
   const goal = replay.account.subject as LabGoal;
+  if (goal === "counter") return null;
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
     <p className={css["lock"]} data-goal={goal} data-highlighted={highlighted("lock")}>

@@ -45,19 +45,22 @@ export function fateOf({ language }: Pick<SceneContent, "language">, resource: R
 
 export function resourceMarks(scene: SceneContent, resource: ResourceView, box: Box): Mark[] {
   const fate = fateOf(scene, resource);
-  const isDamaged = fate?.paint === "danger-ink";
   const isTall = box.width < 4 * box.height;
   const usual = USUAL[isTall ? "tall" : "band"];
   const scale = clamp(Math.min(box.width / usual.width, box.height / usual.height), 0.6, 1.6);
+  return [
+    ...resourceFrame(scene, resource, box, Math.min(20 * scale, box.height / 3)),
+    ...(isTall ? stacked : inLine)(textsOf(scene, resource, fate, scale), box),
+  ];
+}
+
+/** The resource without its words. */
+export function resourceFrame(scene: SceneContent, resource: ResourceView, box: Box, corner: number): Mark[] {
+  const isDamaged = fateOf(scene, resource)?.paint === "danger-ink";
   const edge = isDamaged ? ({ paint: "danger", width: 3 } as const) : ({ paint: "ink", width: 2 } as const);
   return [
     ...scene.cards.flatMap((card) => lineOf(card, resource, writePath(scene.places.get(card.id) ?? box, box))),
-    plate(box, {
-      radius: [4, Math.min(20 * scale, box.height / 3), 4, 4],
-      fill: isDamaged ? "danger-wash" : "raised",
-      edge,
-    }),
-    ...(isTall ? stacked : inLine)(textsOf(scene, resource, fate, scale), box),
+    plate(box, { radius: [4, corner, 4, 4], fill: isDamaged ? "danger-wash" : "raised", edge }),
   ];
 }
 

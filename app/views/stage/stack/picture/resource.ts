@@ -9,7 +9,7 @@ import { PICTURE_MESSAGES } from "./messages.ts";
 import type { Wordings } from "./text-fit.ts";
 
 export const protectedResource = ({ lab }: Mirror): ResourceView | null =>
-  lab !== null && hasLock(lab) ? lab.resource : null;
+  lab !== null && (hasLock(lab) || lab.goal === "counter") ? lab.resource : null;
 
 /** Tokens solve a problem that a newcomer has not met yet, so they appear only with that problem, or on request. */
 export function fencingMatters({ overlaps, resource }: LabView, isFollowing: boolean): boolean {
