@@ -86,6 +86,8 @@ export default function SearchPage(props: Props) {
   usePausedRun();
   // The sandbox still has its previous run, whose card would pass for the link's.
   if (refused !== undefined) return <NoCard {...props} text={describeFileProblem(lang, refused, "link")} />;
+  const { system, variant } = given.config.lab;
+  if (declarationOf(`${system}-${variant}`)?.lock.isUnlisted) return <NoCard {...props} text={messages.noLock} />;
   if (text === undefined) return <SearchOf {...props} first={given} />;
   if (own !== undefined && "spec" in own) return <SearchOf {...props} first={own.spec} />;
   if (own === undefined) return <NoCard {...props} text={messages.headlines.running} />;

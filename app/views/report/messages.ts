@@ -263,6 +263,7 @@ const EN = {
   noDiscovery: "Discovery through Sentinel is not simulated: the client connects straight to the primary.",
   notProof: "“Held” means no violation in these runs. It is not a proof.",
   back: "Back to the sandbox",
+  noLock: "These clients take no lock, so they have no report card. Choose a lock in the sandbox.",
   widen: "Widen the search",
   widenAbout: "Also tries pairs of faults.",
 };
@@ -482,6 +483,7 @@ const ZH: typeof EN = {
   noDiscovery: "未模拟通过 Sentinel 发现主节点的过程：客户端直接连接主节点。",
   notProof: "“成立”只表示这些运行中没有违反，并不是证明。",
   back: "返回沙盒",
+  noLock: "这些客户端不加锁，所以没有成绩单。请先在沙盒里选一种锁。",
   widen: "扩大搜索",
   widenAbout: "同时尝试成对的故障。",
 };

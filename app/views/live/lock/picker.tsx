@@ -146,6 +146,7 @@ interface GroupProps {
 }
 
 function Group({ title, entries, value, onChange }: GroupProps) {
+  if (entries.length === 0) return null;
   return (
     <Menu.RadioGroup aria-label={title} value={value} onValueChange={(id) => id === value || onChange(id)}>
       <Menu.Label className={css["group"]} aria-hidden>

@@ -53,8 +53,8 @@ function withLogs(folded: FoldedLayout): FoldedLayout {
   const rowPitch = (key.y + key.height - top + ROW_GAP) / LOG_ROWS;
   const lanes = folded.lanes.map((lane, i): LaneLayout => {
     const box = { ...lane.box, x: left + i * pitch, width: pitch - gap };
-    const x = box.x + (box.width >= CENTRED_FROM ? box.width / 2 : radius + 8);
-    const slotX = x + radius + 6;
+    const x = box.x + (box.width >= CENTRED_FROM ? box.width / 2 : radius + 2);
+    const slotX = x + radius + 5;
     return {
       ...lane,
       box,
