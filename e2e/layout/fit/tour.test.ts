@@ -5,6 +5,8 @@ import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
 import { replayedScene } from "../../../app/views/stage/systems.ts";
+import type { ProcessId } from "../../../engine/index.ts";
+import { A, N1 } from "../../../engine/labs/stories/parts.ts";
 import { DECLARED } from "../../../engine/lock-labs.ts";
 import { TOUR } from "../../../engine/story/scripts/etcd/tour.ts";
 import { Explorer } from "../../narration/explore.ts";
@@ -74,15 +76,25 @@ describe.each(["en", "zh-CN"] as const)("the tour in %s", (lang) => {
 });
 
 it("shows the servers in an aside about them, and not in one about a client", async () => {
-  const hasServersAfter = async (process: string): Promise<boolean> => {
+  const hasServersAfter = async (process: ProcessId): Promise<boolean> => {
     const { player } = new Explorer(TOUR);
     await player.reach(2);
-    await player.dispatch({ type: "crash", process } as Parameters<Player["dispatch"]>[0]);
+    await player.dispatch({ type: "crash", process });
     const aside = player.state.chapter.scenes.find(({ index }) => index === null);
     expect(aside?.hides).toContain("details");
     return aside?.hides?.includes("servers") === false;
   };
-  expect([await hasServersAfter("n1"), await hasServersAfter("c1")]).toEqual([true, false]);
+  expect([await hasServersAfter(N1), await hasServersAfter(A)]).toEqual([true, false]);
+});
+
+it("does not call an expiry an unlock", async () => {
+  const { player } = new Explorer(TOUR);
+  await player.reach(5);
+  await player.dispatch({ type: "crash", process: A });
+  const { starts, lasts } = player.state.timeScale.at(-1)!;
+  player.scrub(starts + lasts);
+  expect(wordsOf(player, "en")).toContain("A has timed out");
+  expect(wordsOf(player, "en")).not.toContain("A unlocks");
 });
 
 it("has clients without a lock that claim none, and that no list offers", () => {

@@ -42,6 +42,7 @@ const COMPACTS = etcdctlClient([
 
 /** Runs that reach the lines which neither the common faults nor a story reaches. */
 const RARE: Readonly<Record<string, readonly LabCase[]>> = {
+  "no-lock-published": rare(labOf("no-lock", "published", [who(0)])),
   "pg-advisory-xact": rare(labOf("pg-advisory", "xact", [who(1)]), ...SERVER_RESTARTS),
   "pg-row-autocommit": rare(labOf("pg-row", "autocommit", [who(1)]), ...SERVER_RESTARTS),
   "redis-timestamp-if-live": rare(

@@ -9,7 +9,7 @@ import { PLAIN_WORDS } from "./messages.ts";
 export interface Request {
   /** The client's letter. */
   readonly who: string;
-  readonly is: "locks" | "unlocks";
+  readonly is: "locks" | "unlocks" | "expires";
 }
 
 export interface LoggedRequest extends Request {
@@ -25,10 +25,12 @@ export interface PlainLog {
 }
 
 /** Null for an entry that only prepares or tidies up, such as a lease's grant or a new leader's no-op. */
-export function requestOf(entry: Pick<EntryView, "action" | "owner" | "asked"> | null | undefined): Request | null {
-  const { action, owner } = { ...entry, ...entry?.asked };
+export function requestOf(
+  entry: Pick<EntryView, "action" | "owner" | "asked" | "isExpiry"> | null | undefined,
+): Request | null {
+  const { action, owner, isExpiry } = { ...entry, ...entry?.asked };
   if (!owner || (action !== "put" && action !== "revoke")) return null;
-  return { who: clientName(owner), is: action === "put" ? "locks" : "unlocks" };
+  return { who: clientName(owner), is: action === "put" ? "locks" : isExpiry ? "expires" : "unlocks" };
 }
 
 export const requestWords = ({ is, who }: Request, lang: Lang): Wordings => PLAIN_WORDS[lang][is](who);
@@ -41,7 +43,7 @@ export function plainLogs({ view, model: { lanes } }: Moment): PlainLog[] {
     });
     const counted = requests.filter(({ cell }) => cell.isSolid);
     const isReleased = ({ who }: Request, i: number): boolean =>
-      counted.slice(i).some((later) => later.is === "unlocks" && later.who === who);
+      counted.slice(i).some((later) => later.is !== "locks" && later.who === who);
     return { id, label, requests, holder: counted.find((request, i) => !isReleased(request, i)) };
   });
 }
