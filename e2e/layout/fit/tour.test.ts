@@ -42,9 +42,10 @@ type Player = Explorer["player"];
 function wordsOf({ state, story }: Player, lang: "en" | "zh-CN"): string[] {
   const moment = { ...state, scene: state.chapter.scenes[state.scene], staging: story.script.staging };
   const picture = replayedScene(moment, ROOM, languageOf(lang), IMAGE_RULER);
-  const { faces, model, chain } = picture.scene;
+  const { faces, model, chain, links } = picture.scene;
   const marks = marksIn(stillFaces(picture));
   expect(marks.filter(({ is }) => is === "bar")).toEqual([]);
+  expect(links.filter(({ hasHeartbeats }) => hasHeartbeats)).toEqual([]);
   expect([chain, faces.store, faces.raft.trail]).toEqual([null, null, null]);
   return [
     ...marks.flatMap((mark) => (mark.is === "text" ? textOf(mark) : [])),

@@ -13,8 +13,8 @@ const UNDER_LINKS = 3;
 const COLUMN_MAX = 300;
 /** A narrower column has its disc at the left, so that the role has room beside it. */
 const CENTRED_FROM = 200;
-/** Without the servers, a card is at most this much higher than it is wide. */
-const CARD_ASPECT_MAX = 1.25;
+/** Without the servers, a card is at most this many times as high as it is wide. */
+const CARD_ASPECT_MAX = 1.75;
 /** The parts of the height that a counter above the cards takes, and the way to it. */
 const BAND = { counter: 0.34, way: 0.11 };
 

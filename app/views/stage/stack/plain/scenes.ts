@@ -40,6 +40,7 @@ export const plainScenes: SceneMaker = (moment, room, language, ruler) => {
   const scene: SceneContent = {
     ...usual,
     logs: [],
+    links: hasServers ? usual.links.map((link) => ({ ...link, hasHeartbeats: false })) : [],
     // A client connects again by itself when it next needs a server.
     wires: hasServers ? usual.wires.filter(({ look }) => look !== "broken") : [],
     isRaftFaded: false,
