@@ -28,12 +28,13 @@ export function Bands({ children }: { readonly children: (scale: TimeScale) => R
   const timeScale = useReplayState((state) => state.timeScale);
   const scale = useMemo(() => evenScale(timeScale), [timeScale]);
   const rows = useMemo(() => storyBands(replay, lang), [replay, lang]);
+  const hasLeaders = useReplayState(({ chapter, scene }) => !chapter.scenes[scene]?.hides?.includes("servers"));
   const whole = playbackAxis(scale, 0, size?.width ?? 0);
   const axis = { ...whole, to: useReplayState((state) => Math.min(whole.to, knownUntil(state))) };
   return (
     <div ref={measure} className={css["bands"]} data-bands="">
       {rows.map((bands, row) => (
-        <BandRow key={row} {...{ bands, axis, nameOf }} />
+        <BandRow key={row} bands={row === 0 || hasLeaders ? bands : []} {...{ axis, nameOf }} />
       ))}
       <Playhead scale={scale} />
       {children(scale)}
