@@ -18,6 +18,7 @@ async function waitsAt(page: Page, scene: number): Promise<void> {
 
 /** Each essential's decisive scene: words of its caption, and what the resting picture must show for them. */
 const DECISIVE: [id: string, scene: number, says: string, ...shows: (string | RegExp)[]][] = [
+  ["tour", 2, "it says 1", /counter\s*1/, /wrote 1.*wrote 1/],
   ["whole-stack", 7, "two servers have the entry", "2 of 3"],
   ["first-election", 5, "Three of five", "3 of 5 votes"],
   ["log-replication", 4, "With two copies", "2 of 3"],

@@ -17,7 +17,8 @@ const SIZES = [
 const TYPE_MIN = 11;
 
 const IN_THE_PICTURE = NARRATED_STORIES.filter(
-  ({ id, script }) => [...ESSENTIALS, "tour"].includes(id) && script.scenes[0]?.show === "stack",
+  ({ id, script }) =>
+    [...ESSENTIALS, "whole-stack", "pause-open-write"].includes(id) && script.scenes[0]?.show === "stack",
 );
 
 /** A picture that needs more than its room is scaled down. */

@@ -17,6 +17,7 @@ import { plotOf, type PredictionChoice } from "./story-data.ts";
 import { lengthOf } from "./time-scale.ts";
 
 const ANSWERS = {
+  tour: "1",
   "first-election": "Three",
   "log-replication": "One",
   revisions: "1",

@@ -50,7 +50,7 @@ export function Main({ plain, loading, tools, show }: Props) {
   // A link can open this dialog while its button is hidden under "More controls".
   const compared = useRunState((state) => state.compared);
   const hasDisabledRules = useView((view) => view.settings.broken.length > 0);
-  const link = useMemo(() => <a href={siteUrl(storyPath("whole-stack", lang))}>{tour}</a>, [lang, tour]);
+  const link = useMemo(() => <a href={siteUrl(storyPath("tour", lang))}>{tour}</a>, [lang, tour]);
   const ruler = useRuler();
   const aside = {
     width: ruler.roomFor(introduction, { size: 15 }),

@@ -3,8 +3,8 @@
  * `vocabulary.ts` needs no translation or synonym here.
  */
 export const KEYWORDS: Readonly<Record<string, string>> = {
-  tour: "why a lock, race condition, shared counter, read-modify-write, introduction, 竞态条件, 为什么需要锁",
-  "whole-stack": "etcd lock, lock on raft, getting started, beginner, 入门",
+  tour: "why a lock, race condition, shared counter, read-modify-write, introduction, getting started, beginner, 入门, 竞态条件, 为什么需要锁",
+  "whole-stack": "etcd lock, lock on raft",
   "first-election": `raft, raft consensus, raft leader election, follower, follower state, candidate, follower role, candidate role, states, term, heartbeat,
     election timeout, requestvote, become leader, one vote per term, 状态转换`,
   "crash-the-leader":
