@@ -1,0 +1,55 @@
+/** Links that hold an earlier run of a lesson open that run, and take nothing from the lesson's present one. */
+import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
+import { expect, test } from "../harness.ts";
+import { sceneOf } from "../lesson.ts";
+import { arrive, consoleOf, runOf, unpack } from "./page-facts.mjs";
+
+const linkNamed = (name: string): string =>
+  readFileSync(new URL(`earlier-lessons/${name}.link.txt`, import.meta.url), "utf8").trim();
+
+const BEFORE_THE_HEAL: readonly string[] = [
+  ...["etcdctl put app/mode day", "OK"],
+  ...["etcdctl put app/size 8", "OK"],
+  ...["etcdctl put other 1", "OK"],
+  ...["etcdctl put app/mode night --endpoints=n1:2379", "OK"],
+  ...["etcdctl del app/size --endpoints=n1:2379", "1"],
+  ...["etcdctl watch app/ --prefix --rev=3 --endpoints=n3:2379", "PUT", "app/size", "8"],
+];
+const ALL_LINES: readonly string[] = [...BEFORE_THE_HEAL, "PUT", "app/mode", "night", "DELETE", "app/size"];
+
+async function expectOneTerminal(page: Page, lines: readonly string[]): Promise<void> {
+  await expect.poll(async () => (await consoleOf(page)).map((line) => line.replace(/^\$ /, ""))).toEqual(lines);
+  await expect(page.locator("[data-terminal], [data-chip=terminal]")).toHaveCount(1);
+  await expect(page.getByText(/differs from the one|may end differently/)).toHaveCount(0);
+}
+
+for (const [name, lines] of [
+  ["watch", ALL_LINES],
+  ["watch-own-fault", BEFORE_THE_HEAL],
+  ["watch-take-over", BEFORE_THE_HEAL],
+] as const)
+  test(`${name} opens with its hash, its terminal and its lines`, async ({ page }) => {
+    const link = linkNamed(name);
+    const { at, hash, commands } = unpack(link)!;
+    await page.goto(`/${link}`);
+    await arrive(page, at);
+    await expectOneTerminal(page, lines);
+    expect(await runOf(page)).toMatchObject({ at, hash, commands: commands.length });
+  });
+
+test("watch-take-over plays on with its own commands", async ({ page }) => {
+  const link = linkNamed("watch-take-over");
+  await page.goto(`/${link}`);
+  await arrive(page, unpack(link)!.at);
+  await page.getByRole("button", { name: /^Play/ }).click();
+  await expectOneTerminal(page, ALL_LINES);
+});
+
+test("watch-own-story keeps its captions, its terminal and its lines", async ({ page }) => {
+  const link = linkNamed("watch-own-story");
+  expect(unpack(link)?.story?.captions).toHaveLength(6);
+  await page.goto(`/?scene=7&autoplay=0${link}`);
+  await expect(sceneOf(page)).toContainText("Every change, once, in order.");
+  await expectOneTerminal(page, ALL_LINES);
+});
