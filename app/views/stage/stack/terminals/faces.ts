@@ -20,9 +20,8 @@ export interface ChipContent {
 
 export interface TerminalContent extends Omit<ChipContent, "kind"> {
   readonly terminal: ConsoleView;
-  /** What its running command does, or why that gets no further. */
+  /** What its running command does, as far as the client can tell. */
   readonly status: string;
-  readonly isStalled: boolean;
 }
 
 export interface ConsoleContent {
@@ -151,12 +150,11 @@ function terminalFace(scene: SceneContent, content: TerminalContent): TerminalFa
   };
 }
 
-function statusLineOf({ ruler }: SceneContent, { status, isStalled, box }: TerminalContent): Figure | null {
+function statusLineOf({ ruler }: SceneContent, { status, box }: TerminalContent): Figure | null {
   if (status === "") return null;
   const { padding } = TERMINAL_FRAME;
   const width = box.width - 2 * padding;
-  const type: Type = { size: 13, weight: isStalled ? 650 : 400 };
-  const text = words(ruler, status, type, isStalled ? "danger-ink" : "ink-2", {
+  const text = words(ruler, status, { size: 13, weight: 400 }, "ink-2", {
     room: width - 2 * STATUS_PADDING.x,
     lines: 2,
   });

@@ -165,7 +165,8 @@ function terminalContent(
   const { id, busy } = terminal;
   const messages = TERMINAL_MESSAGES[language.lang];
   const wait = busy ? waitOf(view, id) : null;
-  const stall = wait === null ? undefined : waitText(view, wait, language).stall;
+  // The client is not told why its member is silent, so the reason is left to that member's lane and to the headline.
+  const isStalled = wait?.request && waitText(view, wait, language).stall !== undefined;
   const claim = [...(etcd.claims?.values() ?? [])].findLast(({ client, goneAt }) => client === id && goneAt === null);
   const isWatching = [...etcd.watches.values()].some(({ client, state }) => client === id && state !== "cancelled");
   const standing = (): string => {
@@ -178,8 +179,7 @@ function terminalContent(
     fault: faultText(view, id, language.lang),
     box,
     terminal,
-    status: stall ?? (busy ? standing() : ""),
-    isStalled: stall !== undefined,
+    status: isStalled ? messages.waitsFor(wait.member) : busy ? standing() : "",
   };
 }
 

@@ -82,7 +82,7 @@ export function Terminals(props: Props) {
 }
 
 function Terminal({ scene, controls, worded, face }: Props & { readonly face: TerminalFace }) {
-  const { name, box, marks, menus, terminal, status, statusLine, isStalled } = face;
+  const { name, box, marks, menus, terminal, status, statusLine } = face;
   const { lines, busy } = terminal;
   const { head, padding } = TERMINAL_FRAME;
   const isAlone = (scene.view.etcd?.terminals?.size ?? 0) === 0;
@@ -92,7 +92,6 @@ function Terminal({ scene, controls, worded, face }: Props & { readonly face: Te
       className={css["terminal"]}
       style={{ ...boxStyle(box), ...sizes }}
       data-terminal={name}
-      data-stalled={flag(isStalled)}
       data-large={flag(scene.isRaftCovered)}
     >
       <header>

@@ -72,15 +72,24 @@ export function logFace(scene: SceneContent, log: LogContent, lane: number): Log
 }
 
 function remarkOf(scene: SceneContent, { snapshot, note }: LogContent, lane: number, first: Box): readonly Mark[] {
-  const { ruler, language } = scene;
-  const { pitch, columns, hasTwoLines } = scene.layout.log;
+  const { ruler, language, members } = scene;
+  const { slotKind, log } = scene.layout;
+  const { pitch, columns, hasTwoLines } = log;
+  const messages = PICTURE_MESSAGES[language.lang];
   const ink = tonesOf(scene).ink("ink-2");
   const box = { ...first, width: first.width + ((snapshot || columns) - 1) * pitch };
-  const lines = hasTwoLines ? 2 : 1;
+  // In a narrow picture, the last member has no room beside it to say that it lacks a quorum, so its empty log says that.
+  const isCramped = lane === members.length - 1 && (slotKind === "edge" || slotKind === "coin");
+  const hasAlarm = isCramped && note.length > 0 && members[lane]?.isAlone === true;
+  const lines = hasTwoLines && !hasAlarm ? 2 : 1;
   const fitting = note.find((one) => ruler.wrap(one, SMALL, box.width).length <= lines) ?? note.at(-1) ?? "";
-  if (snapshot === 0)
-    return placeIn(onLane(scene, lane, words(ruler, fitting, SMALL, ink, { room: box.width, lines })), box, "start");
-  const text = ruler.fit(PICTURE_MESSAGES[language.lang].snapshot, SMALL, box.width - 4);
+  if (snapshot === 0) {
+    const alarm = hasAlarm && words(ruler, messages.noQuorum, { ...SMALL, weight: 650 }, "danger-ink");
+    // A single line has room for only one of them.
+    const rest = (hasTwoLines || !alarm) && words(ruler, fitting, SMALL, ink, { room: box.width, lines });
+    return placeIn(onLane(scene, lane, column(0, alarm, rest)), box, "start");
+  }
+  const text = ruler.fit(messages.snapshot, SMALL, box.width - 4);
   return [
     plate(box, { radius: 8, fill: "raised", edge: { paint: "line-strong", width: 1.5 } }),
     ...placeIn(words(ruler, text, SMALL, ink), box),
