@@ -1,4 +1,5 @@
 import { SECOND } from "../../../base/units.ts";
+import type { ProcessId } from "../../../sim/command.ts";
 import { atMs, C1, cluster, type StoryCommand } from "../../../scenario/stories/story.ts";
 
 /** Three members with etcd's defaults, and a console. n1 leads when the story begins. */
@@ -8,6 +9,6 @@ export const ETCD = {
   branches: {},
 };
 
-export function etcdctl(ms: number, args: string): StoryCommand {
-  return atMs(ms, { type: "console", client: C1, input: { do: "line", text: `etcdctl ${args}` } });
+export function etcdctl(ms: number, args: string, terminal: ProcessId = C1): StoryCommand {
+  return atMs(ms, { type: "console", client: terminal, input: { do: "line", text: `etcdctl ${args}` } });
 }

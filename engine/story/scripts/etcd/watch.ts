@@ -1,22 +1,32 @@
 /** etcd watches: on a prefix, from a past revision, and on a lagging server. */
-import { heal, N1, N2, N3, partition } from "../../../scenario/stories/story.ts";
+import { atMs, heal, N1, N2, N3, partition } from "../../../scenario/stories/story.ts";
+import type { ProcessId } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
-import { always, never } from "../../claims.ts";
-import { all } from "../../facts.ts";
+import { always } from "../../claims.ts";
+import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story-data.ts";
 import { isolated, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
+/** The first terminal writes, and this one watches. */
+const WATCHER = "t2" as ProcessId;
+
+const watched = (...revisions: number[]): Fact => ({ is: "watched", revisions });
+const EVERY_CHANGE: Fact = watched(3, 4, 5, 6);
+const ERROR: Fact = { is: "output", stream: "stderr" };
+
 export const WATCH: ScriptedStory = {
   ...ETCD,
   steps: stepsOf([
-    etcdctl(100, "put app/mode day"),
-    etcdctl(300, "put app/size 8"),
-    etcdctl(500, "put other 1"),
+    etcdctl(100, "watch app/ --prefix --endpoints=n1:2379", WATCHER),
+    etcdctl(200, "put other 1"),
+    etcdctl(350, "put app/mode day"),
+    atMs(500, { type: "console", client: WATCHER, input: { do: "interrupt" } }),
+    etcdctl(550, "put app/size 8"),
     partition(700, [N1, N2], [N3]),
     etcdctl(710, "put app/mode night --endpoints=n1:2379"),
     etcdctl(900, "del app/size --endpoints=n1:2379"),
-    etcdctl(1_100, "watch app/ --prefix --rev=3 --endpoints=n3:2379"),
+    etcdctl(1_100, "watch app/ --prefix --rev=4 --endpoints=n3:2379", WATCHER),
     heal(1_500),
   ]),
   endsAt: 1.9,
@@ -25,43 +35,46 @@ export const WATCH: ScriptedStory = {
   script: {
     category: "etcd",
     title: ["Late events,\nbut none missed.", "事件会迟到，\n但不会漏掉。"],
-    titleClaims: [{ is: "watched", revisions: [3, 5, 6] }],
+    titleClaims: [EVERY_CHANGE],
     topic: ["Watches and key prefixes", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,
     staging: { detail: "revision-table" },
     scenes: [
       {
-        when: { is: "typed", text: "put" },
-        title: ["Settings live under one prefix.", "配置放在同一个前缀下。"],
+        when: { is: "typed", text: "watch" },
+        title: ["A put wakes a watcher.", "一次写入，唤醒监听者。"],
         text: [
-          "etcd has no folders. Keys are sorted, so all that begin with app/ are adjacent. The key “other” is not among them.",
-          "etcd 没有目录。键是有序的，所以 app/ 开头的键都排在一起。“other”不在其中。",
+          "A watch subscribes to changes. Terminal t2 watches all keys that begin with app/. It is told of app/mode at once, but not of “other”.",
+          "监听就是订阅修改。终端 t2 监听所有以 app/ 开头的键。app/mode 一写入，它就收到通知；写入“other”则不会。",
         ],
         claims: [
           all(
-            { is: "key", key: "app/mode", value: "day", revision: 2 },
-            { is: "key", key: "app/size", value: "8", revision: 3 },
-            { is: "key", key: "other", value: "1", revision: 4 },
+            { is: "key", key: "other", value: "1", revision: 2 },
+            { is: "key", key: "app/mode", value: "day", revision: 3 },
+            { is: "printed", lines: ["PUT", "app/mode", "day"] },
+            watched(3),
           ),
         ],
         show: "stack",
         dimsRaft: true,
-        still: 0.69,
+        still: 0.49,
       },
       {
         when: { is: "reaches", who: N3, count: 1 },
         title: ["n3 misses two changes.", "n3 错过了两次修改。"],
         text: [
-          "It is isolated. n1 and n2 are a quorum, and continue: revision 5 changes the mode, revision 6 deletes the size.",
-          "它被隔离了。n1 和 n2 是多数派，照常工作：revision 5 修改了 mode，revision 6 删除了 size。",
+          "t2 has stopped watching. After revision 4, n3 is isolated. n1 and n2 are a quorum, and continue: 5 changes the mode, and 6 deletes the size.",
+          "t2 已停止监听。revision 4 之后，n3 被隔离。n1 和 n2 是多数派，照常工作：revision 5 修改了 mode，revision 6 删除了 size。",
         ],
         claims: [
+          { is: "key", key: "app/size", value: "8", revision: 4 },
           all(
             { is: "reaches", who: N3, count: 1 },
             { is: "key", key: "app/mode", value: "night", revision: 5 },
             { is: "key", key: "app/size", value: null, revision: 6 },
           ),
+          always(watched(3)),
           always(isolated(N3)),
           always(QUORUM),
         ],
@@ -71,13 +84,10 @@ export const WATCH: ScriptedStory = {
         when: { is: "typed", text: "watch" },
         title: ["A watch can begin in the past.", "监听可以从过去开始。"],
         text: [
-          "A watch subscribes to changes. This client last saw revision 2, so it asks n3 for app/ from 3 on. It gets 3, but not 4: that is another key.",
-          "监听就是订阅修改。这个客户端上次看到的是 revision 2，于是向 n3 监听 app/ 下从 3 开始的所有修改。它收到了 3，没有 4：那是别的键。",
+          "t2 last saw revision 3, so it asks for app/ from 4 on, this time at n3. It gets 4, which was written while it was away.",
+          "t2 上次看到的是 revision 3，于是从 4 开始重新监听 app/，这次连的是 n3。它补收到了离开期间写入的 revision 4。",
         ],
-        claims: [
-          all({ is: "watched", revisions: [3] }, { is: "printed", lines: ["PUT", "app/size", "8"] }),
-          never({ is: "watched", revisions: [3, 4] }),
-        ],
+        claims: [all(watched(3, 4), { is: "printed", lines: ["PUT", "app/size", "8"] })],
         show: "stack",
         storeOf: N3,
       },
@@ -88,9 +98,28 @@ export const WATCH: ScriptedStory = {
           "n3 cannot report changes that it does not have. Its log is two entries short, so its mode is still “day”.",
           "n3 自己都没有的东西，自然无法通知。它的日志少了两条，所以它的 mode 还是“day”。",
         ],
-        claims: [always({ is: "watched", revisions: [3] }), always({ is: "key", key: "app/mode", value: "night" })],
+        claims: [always(watched(3, 4)), always({ is: "key", key: "app/mode", value: "night" })],
         show: "stack",
         storeOf: N3,
+        ask: {
+          // After a few seconds without a leader, etcdctl's watch does fail, so the question is about this moment.
+          question: [
+            "n3 lacks revisions 5 and 6. What does t2 get from it right now?",
+            "n3 缺少 revision 5 和 6。此刻 t2 会从它那里收到什么？",
+          ],
+          choices: [
+            { label: ["Both changes", "这两次修改"], fact: EVERY_CHANGE },
+            { label: ["An error", "一个错误"], fact: ERROR },
+            {
+              label: ["Nothing", "什么也没有"],
+              fact: all(watched(3, 4), not(ERROR)),
+              why: [
+                "A member reports only what it has, and n3 does not know what it has missed.",
+                "成员只能通知自己已有的修改，而 n3 并不知道自己错过了什么。",
+              ],
+            },
+          ],
+        },
       },
       {
         when: { is: "connected" },
@@ -99,11 +128,7 @@ export const WATCH: ScriptedStory = {
           "The leader sends it the missing entries. The watch carries on by itself.",
           "领导者把缺的条目发给它。监听会自行继续。",
         ],
-        claims: [
-          { is: "sent", kind: "append", to: N3 },
-          { is: "watched", revisions: [3, 5, 6] },
-          always({ is: "typed", text: "watch" }),
-        ],
+        claims: [{ is: "sent", kind: "append", to: N3 }, EVERY_CHANGE, always({ is: "typed", text: "watch" })],
         show: "stack",
         focus: "logs",
         storeOf: N3,
@@ -115,7 +140,7 @@ export const WATCH: ScriptedStory = {
           "Revisions 5 and 6 arrive. That is how clients follow their configuration. Only if that history was compacted must they read it all again.",
           "revision 5 和 6 都到了。客户端就是这样订阅配置的。只有当历史已被压缩时，才需要重新读一遍。",
         ],
-        claims: [always({ is: "watched", revisions: [3, 5, 6] }), { is: "printed", lines: ["night", "DELETE"] }],
+        claims: [always(EVERY_CHANGE), { is: "printed", lines: ["night", "DELETE"] }],
         show: "stack",
         storeOf: N3,
         until: 1.85,

@@ -99,7 +99,7 @@ function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: stri
   const watches = [...(scene.view.etcd?.watches.values() ?? [])];
   if (watches.length === 0)
     return placeIn(say(LESSON_WORDS[scene.language.lang].prefix(prefix), Infinity, "ink", true), rowAt(place), "start");
-  const member = watches.at(-1)?.member ?? "";
+  const { member = "", state } = watches.at(-1) ?? {};
   if (member !== scene.model.store.member)
     return placeIn(
       say(LESSON_WORDS[scene.language.lang].elsewhere(prefix, member), Infinity, "ink"),
@@ -109,12 +109,12 @@ function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: stri
   const events = watches.flatMap(({ delivered, receivedRevision }) =>
     delivered.filter(({ revision }) => revision <= receivedRevision),
   );
+  const name =
+    state === "cancelled"
+      ? say(LESSON_WORDS[scene.language.lang].stopped, nameWidth, "ink-2")
+      : row(4, sign("eye", 15, "asking"), say([`watch ${prefix}`, prefix], nameWidth - 20, "ink", true));
   return [
-    ...placeIn(
-      row(4, sign("eye", 15, "asking"), say([`watch ${prefix}`, prefix], nameWidth - 20, "ink", true)),
-      rowAt(place),
-      "start",
-    ),
+    ...placeIn(name, rowAt(place), "start"),
     ...events.flatMap(({ type, revision }) => {
       const cell = cellAt(place, revision);
       const text = say(type === "put" ? ["PUT"] : ["DELETE", "DEL"], cell.width - 4, "on-strong", true);
