@@ -5,6 +5,7 @@ export * from "./story/facts.ts";
 export * from "./story/replay.ts";
 export * from "./story/lab-replay.ts";
 export type { ForkComparison } from "./story/compare-branches.ts";
+export { type FilledTable, filledTable } from "./story/outcome-table.ts";
 export * from "./story/pace.ts";
 export * from "./story/time-scale.ts";
 export * from "./story/story-data.ts";

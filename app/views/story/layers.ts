@@ -4,7 +4,7 @@ import type { Plot, Story, StoryScene } from "../../../engine/replay.ts";
 export type StagedStory = Pick<Story, "spec" | "hasStack" | "picture" | "script" | "reruns">;
 
 /** The views of a stage. `drawing` shows one layer, and the others several. Each is a download of its own. */
-export type Layers = "drawing" | "members" | "terminals" | PicturedSystem;
+export type Layers = "drawing" | "members" | "outcomes" | "terminals" | PicturedSystem;
 
 /** The run of a scene's chapter, unless that is the story's own run. */
 export function rerunAt({ script, reruns }: StagedStory, index: number): Plot | undefined {
@@ -23,5 +23,8 @@ export function allLayersOf(story: StagedStory, rerun?: Plot): Layers[] {
   const scenes = story.script?.scenes.filter((_, i) => rerunAt(story, i) === rerun);
   const shows = scenes?.length ? scenes.map(({ show }) => show) : [story.script?.scenes[0]?.show];
   if ((rerun ?? story).hasStack) shows.push("stack");
-  return [...new Set(shows.map((show) => layersOf(story, show, rerun)))];
+  const layers = shows.map((show) => layersOf(story, show, rerun));
+  // A table of outcomes ends its story, so it belongs to the last scene's run.
+  if (story.script?.staging?.outcomes && rerunAt(story, Infinity) === rerun) layers.push("outcomes");
+  return [...new Set(layers)];
 }

@@ -12,6 +12,7 @@ const loadCode = loadOnce(() => import("./code/story-code.tsx"));
 const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   drawing: loadOnce(async () => (await import("./stage/drawing.tsx")).Drawing),
   members: loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers),
+  outcomes: loadOnce(async () => (await import("./stage/outcomes.tsx")).Outcomes),
   etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
   zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),

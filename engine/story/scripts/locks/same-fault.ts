@@ -3,7 +3,7 @@ import { SECOND } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import { A, at, B, labOf, N1, N2, N3, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
-import { all, type Fact } from "../../facts.ts";
+import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { copies, down, HAS_LEADER } from "../facts.ts";
 import {
@@ -18,6 +18,7 @@ import {
   waits,
   wronglyBelieves,
 } from "./parts.ts";
+import { THREE_OUTCOMES } from "./same-fault-table.ts";
 
 const CLIENTS = [who(0.5), who(3)];
 const PARAMS = { work: 20 * SECOND, ttl: 30 * SECOND, beatFirst: null, retry: SECOND };
@@ -48,6 +49,7 @@ export const SAME_FAULT: ScriptedStory = {
     topic: ["One fault, three systems", "同一个故障，三种系统"],
     poster: 0.6,
     speed: 1,
+    staging: { outcomes: THREE_OUTCOMES },
     scenes: [
       {
         when: called(A, "put"),
@@ -134,6 +136,23 @@ export const SAME_FAULT: ScriptedStory = {
         ],
         claims: [all({ is: "primary", who: N2 }, OVERLAP, { is: "kept", who: B, on: [N2] }), never(expired(A))],
         show: "stack",
+        ask: {
+          question: [
+            "n1 is about to crash, and n2 will take over. B asks for the lock. What does n2 answer?",
+            "n1 即将宕机，由 n2 接替。B 来请求加锁，n2 会怎么答复？",
+          ],
+          choices: [
+            { label: ["It is taken", "锁已被占用"], fact: all(called(B, "SET"), not(believes(B))) },
+            {
+              label: ["OK", "OK"],
+              fact: believes(B),
+              why: [
+                "A’s key never reached n2, so the lock looks free there.",
+                "A 的键从未到达 n2，在 n2 看来锁是空闲的。",
+              ],
+            },
+          ],
+        },
       },
       {
         when: 5,
