@@ -26,7 +26,7 @@ for (const size of [
 }
 
 test("a lesson invites a click on a server only while it draws one", async ({ page }) => {
-  const hint = page.getByText("Click a server to crash it.").filter({ visible: true });
+  const hint = page.getByText("Pick a server to crash it.").filter({ visible: true });
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto("/?story=revisions&autoplay=0");
   await expect(hint).toHaveCount(1);

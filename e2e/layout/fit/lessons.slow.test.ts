@@ -8,7 +8,7 @@ import { marksIn } from "../../../app/views/stage/stack/picture/face-tree.ts";
 import type { TextMark } from "../../../app/views/stage/stack/picture/marks.ts";
 import { replayedScene } from "../../../app/views/stage/systems.ts";
 import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
-import { chapterOf, lengthOf } from "../../../engine/replay.ts";
+import { chapterOf, filledTable, lengthOf } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { Explorer } from "../../narration/explore.ts";
 import { fitDefects, textOf } from "./defects.ts";
@@ -177,7 +177,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   ],
   "fair-lock": [
     95,
-    "lock/0dd6d05a|lock/476de523|lock/99a9a033|has no key|5.0 s",
+    "lock/‹A’s ID›|lock/‹B’s ID›|lock/‹C’s ID›|has no key|5.0 s",
     "renewed: 4.0 → 6 s|TTL 6 s|6.0 s|4.0 s|-revision",
     "revision|2|3|4|holder",
     "last read: A, B, C|I’m waiting for A.|I’m waiting for B.|watches",
@@ -207,11 +207,11 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "A’s key is gone|No. Just expired|Yes, for 2 s more",
   ],
   watch: [
-    78,
-    "prefix app/|app/mode|app/size|other",
-    "n1’s store|night|deleted",
+    81,
+    "t2|watch app/|PUT|app/mode|other|-app/size",
+    "n1’s store|night|deleted|watch stopped",
     "n3’s store|watch app/|PUT|n3 lacks these|-night",
-    "day|-night|-DELETE",
+    "day|no quorum|watching|-n3 has no quorum.|-night|-DELETE",
     "night|deleted|-n3 lacks these|-DELETE",
     "DELETE",
   ],
@@ -242,7 +242,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "renew: lost|2.0 s",
     "deleted|C’s watch fires",
     "Crashed.|I see B.|But B has crashed.|/alive/c2 = c2:80",
-    "deleted",
+    "deleted|I see nobody.|But A is alive.",
     "renewed: 4.5 → 6 s",
     "deleted|I see A.",
   ],
@@ -275,8 +275,8 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "I have the lock.|I’m waiting for A.|lock_0000000000",
     "I have the lock.|no replica has it",
     "one lock|sentinel",
-    "one lock",
-    "one lock",
+    "etcd|ZooKeeper|Redis|Only B|Only A|A and B|-one lock",
+    "etcd|ZooKeeper|Redis|If A pauses instead, can it overwrite B’s update?|-one lock",
   ],
   "job-election": [
     90,
@@ -348,6 +348,13 @@ function textsOf(picture: ReturnType<typeof pictureOf>): string[] {
   return [...drawn, ...(chain ? model.steps.map(({ text }) => text) : [])];
 }
 
+/** Null unless a table of outcomes takes the picture's place. */
+function tableTextsOf({ state, story }: Explorer["player"]): string[] | null {
+  const { columns, rows } = filledTable(story.script.staging, state.chapter.scenes[state.scene]?.index, state.replay);
+  const texts = rows.flatMap(({ question, cells }) => [question[0], ...cells.map(({ label }) => label[0])]);
+  return rows.length === 0 ? null : [...columns, ...texts];
+}
+
 /** A key's name and a command may be cut short. */
 const isWritten = ({ type, whole }: TextMark) => type.isMono === true || whole?.includes("/") === true;
 
@@ -359,7 +366,7 @@ describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
     expect(stills).toHaveLength(script.scenes.length);
     for (const [index, still] of stills.entries()) {
       await player.reach(index);
-      const texts = textsOf(pictureOf(player));
+      const texts = tableTextsOf(player) ?? textsOf(pictureOf(player));
       const wrong = still.split("|").filter((text) => texts.includes(text.replace(/^-/, "")) === text.startsWith("-"));
       expect.soft(wrong, `scene ${index + 1}: ${texts.join("|")}`).toEqual([]);
     }
@@ -466,6 +473,31 @@ it("a fault that spoils the first scene keeps the picture", async () => {
   await player.dispatch({ type: "crash", process: "n1" as ProcessId });
   const { missed, scenes } = player.state.chapter;
   expect([missed[0], ...new Set(scenes.map(({ show }) => show))]).toEqual([0, "stack"]);
+});
+
+it("a silent member has the remark on its quorum, also on a phone, and the watcher's terminal does not", async () => {
+  const player = playerOf("watch");
+  await player.reach(3);
+  for (const room of [LAPTOP, PHONE, { width: 664, height: 350 }]) {
+    const picture = pictureOf(player, room);
+    const ofRaft = marksIn(picture.scene.faces.raft).flatMap((mark) => (mark.is === "text" ? textOf(mark) : []));
+    expect(ofRaft).toContain("no quorum");
+    expect(textsOf(picture).filter((text) => text.includes("quorum"))).toEqual(["no quorum"]);
+  }
+});
+
+it("a phone has room for one terminal, and shows the watcher that a put has woken", async () => {
+  const player = playerOf("watch");
+  await player.reach(0);
+  const texts = textsOf(pictureOf(player, PHONE));
+  expect(texts).toContain("watching");
+  expect(texts).not.toContain("OK");
+});
+
+it("a lesson draws no empty places in its queue", async () => {
+  const player = playerOf("same-fault");
+  await player.reach(0);
+  expect(pictureOf(player).scene.faces.store?.between.marks).toEqual([]);
 });
 
 it("another member's table does not show the watch as its own", async () => {

@@ -72,7 +72,7 @@ export const EN = {
   takesFrom: (token: string) => `accepts tokens ≥ ${token}`,
 
   ...MEMBERS_EN,
-  clickServer: "Click a server to crash it.",
+  clickServer: "Pick a server to crash it.",
   moreFaults: "More faults",
   isolateLeader: "Isolate the leader",
   crashMore: "Crash one more",

@@ -12,7 +12,7 @@ export const LAB_EN = {
   watches: (who: string) => `Watches ${who}.`,
   looksOn: "watch for changes",
   sees: (what: string) => `I see ${what || "nobody"}.`,
-  misses: (who: string) => `But ${who} is alive too.`,
+  misses: (who: string) => `But ${who} is alive.`,
   seesDead: (who: string) => `But ${who} has crashed.`,
   reads: "Let me read it.",
   read: (value: string) => `The count is ${value}.`,

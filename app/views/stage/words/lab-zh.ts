@@ -13,7 +13,7 @@ export const LAB_ZH: typeof LAB_EN = {
   watches: (who) => `正在监听 ${who}。`,
   looksOn: "监听变化",
   sees: (what) => (what === "" ? "我谁也没看到。" : `我看到 ${what}。`),
-  misses: (who) => `其实 ${who} 也活着。`,
+  misses: (who) => `其实 ${who} 还活着。`,
   seesDead: (who) => `其实 ${who} 已宕机。`,
   reads: "我先读一下。",
   read: (value) => `计数是 ${value}。`,

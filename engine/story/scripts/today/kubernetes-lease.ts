@@ -36,7 +36,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
     category: "today",
     title: ["Two pods,\nboth in charge", "两个 Pod，\n都认为自己是主"],
     titleClaims: [OVERLAP],
-    topic: ["Kubernetes leader election (Lease, client-go)", "Kubernetes Lease、client-go 选主"],
+    topic: ["Kubernetes leader election (Lease, client-go)", "Kubernetes 选主（Lease、client-go）"],
     poster: 3.5,
     speed: 1,
     staging: { victim: A },

@@ -23,7 +23,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
     category: "today",
     title: ["Committed,\nand gone.", "提交了，\n却没了"],
     titleClaims: [all({ is: "primary", who: N2 }, wronglyBelieves(A))],
-    topic: ["PostgreSQL lock table and failover", "用表实现锁、PostgreSQL 主从切换"],
+    topic: ["PostgreSQL lock table and failover", "PostgreSQL：用表实现的锁与主从切换"],
     poster: 1.5,
     speed: 1,
     scenes: [

@@ -22,7 +22,7 @@ export const POSTGRES_VERSION: ScriptedStory = {
     category: "today",
     title: ["One plus one\nis one.", "一加一\n等于一"],
     titleClaims: [all(done(A), done(B), { is: "row", value: "1" })],
-    topic: ["Lost updates and optimistic locking in SQL", "丢失更新、SQL 乐观锁"],
+    topic: ["Lost updates and optimistic locking in SQL", "丢失更新与 SQL 乐观锁"],
     poster: 4.5424,
     speed: 1,
     staging: {

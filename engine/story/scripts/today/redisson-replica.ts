@@ -39,7 +39,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
     category: "today",
     title: ["Did the replica\nget it?", "副本收到了吗？"],
     titleClaims: [],
-    topic: ["Redisson failover and WAIT", "Redisson、主从切换、WAIT"],
+    topic: ["Redisson failover and WAIT", "Redisson：主从切换与 WAIT"],
     poster: 1.5,
     speed: 1,
     scenes: [

@@ -36,7 +36,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
     category: "today",
     title: ["The watchdog\nthat slept", "睡着的看门狗"],
     titleClaims: [all(expired(A), believes(A))],
-    topic: ["Redisson watchdog and leaseTime", "Redisson、看门狗、leaseTime"],
+    topic: ["Redisson watchdog and leaseTime", "Redisson：看门狗与 leaseTime"],
     poster: 10.0153,
     speed: 1,
     staging: { victim: A },

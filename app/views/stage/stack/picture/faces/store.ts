@@ -110,7 +110,8 @@ function bayFace({ layout, store, keys, ruler }: SceneContent, keyPlace: number,
 function freePlacesOf(scene: SceneContent): readonly Mark[] {
   const { layout, store, keys, ruler } = scene;
   const vacant = (box: Box): Mark => plate(box, { radius: KEY_RADIUS, edge: VACANT_EDGE });
-  if (store.form !== "single" || keys.length > 1) return layout.keys.slice(keys.length).map(vacant);
+  if (store.form !== "single" || keys.length > 1)
+    return scene.hidesFreePlaces ? [] : layout.keys.slice(keys.length).map(vacant);
   const second = boxAt(layout.keys, 1);
   const rest = { ...second, width: layout.width - second.x };
   const room = rest.width - 20;
