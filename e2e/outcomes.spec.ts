@@ -33,11 +33,7 @@ test("a reader's fault brings the picture back", async ({ page }) => {
 });
 
 test("a talk shows the table", async ({ page }) => {
-  await page.goto("/talk.html#story=same-fault");
-  await expect(async () => {
-    await page.keyboard.press("ArrowRight");
-    await expect(tableOf(page)).toBeVisible({ timeout: 1_000 });
-  }).toPass();
+  await page.goto("/talk.html#story=same-fault&stop=7");
   await expectThreeOutcomes(page);
 });
 

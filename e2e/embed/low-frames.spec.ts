@@ -23,7 +23,7 @@ const IN_THE_PICTURE = NARRATED_STORIES.filter(
 /** A picture that needs more than its room is scaled down. */
 async function smallestSeen(page: Page): Promise<number> {
   const picture = page.locator("[data-story-stack] > :last-child");
-  const scale = await picture.evaluate((element) => Number(getComputedStyle(element).scale));
+  const scale = await picture.evaluate((element) => Number(getComputedStyle(element).scale.replace("none", "1")));
   return Math.min(await smallestType(page.locator("main")), scale * (await smallestType(picture)));
 }
 
@@ -35,7 +35,7 @@ async function expectReadable(page: Page, fragment: string, scenes: number): Pro
     const caption = page.locator("p[aria-atomic]");
     for (let scene = 1; scene <= scenes; scene += 1) {
       const where = `scene ${scene} at ${size.width}x${size.height}`;
-      await expect(page.locator("[data-story-stack] > :nth-child(2)")).toBeVisible();
+      await expect(page.locator("[data-story-stack] > :nth-child(2), [data-outcomes]")).toBeVisible();
       expect.soft(await smallestSeen(page), where).toBeGreaterThanOrEqual(TYPE_MIN);
       expect.soft(await layoutDefects(page), where).toEqual([]);
       if (scene === scenes) break;

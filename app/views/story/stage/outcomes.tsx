@@ -16,7 +16,9 @@ export function Outcomes() {
         <table className={css["table"]} aria-label={of(topic)} data-outcomes="">
           <thead>
             <tr>
-              <td />
+              <td>
+                <span className="sr-only">{of(topic)}</span>
+              </td>
               {columns.map((name) => (
                 <th key={name} scope="col">
                   {name}
