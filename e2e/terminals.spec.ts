@@ -169,12 +169,12 @@ test.describe(() => {
   });
 });
 
-test("without a leader, a put says for whom it waits, and the steps say why", async ({ page }) => {
+test("without a leader, a put says whom it has asked, and the steps say why", async ({ page }) => {
   await page.goto("/?sandbox=etcd&stack");
   await expect(page.locator("[data-row=key]")).toHaveCount(6);
   await button(page, "Crash the leader").click();
   await button(page, "Run").click();
-  await expect(page.locator("[data-terminal] input")).toHaveAttribute("placeholder", /^waits for n\d$/, SLOWED);
+  await expect(page.locator("[data-terminal] input")).toHaveAttribute("placeholder", /^asks n\d$/, SLOWED);
   await expect(page.getByRole("list", { name: "Steps" })).toContainText("asks for votes");
 });
 

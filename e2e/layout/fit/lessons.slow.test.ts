@@ -177,7 +177,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
   ],
   "fair-lock": [
     95,
-    "lock/‹A’s ID›|lock/‹B’s ID›|lock/‹C’s ID›|has no key|5.0 s",
+    "lock/‹A›|lock/‹B›|lock/‹C›|has no key|5.0 s",
     "renewed: 4.0 → 6 s|TTL 6 s|6.0 s|4.0 s|-revision",
     "revision|2|3|4|holder",
     "last read: A, B, C|I’m waiting for A.|I’m waiting for B.|watches",

@@ -92,13 +92,12 @@ function keyMarks(grid: Grid, { id, changes }: KeyView, place: number, deleted: 
   return [...placeIn(say([id], nameWidth, "ink"), rowAt(place), "start"), ...bars];
 }
 
-/** An event is drawn once it has reached the client. Until the watch begins, its row only names the prefix. */
+/** An event is drawn once it has reached the client. */
 function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: string): readonly Mark[] {
   const place = ROWS - 1;
   const prefix = target.replace(/\*$/, "");
   const watches = [...(scene.view.etcd?.watches.values() ?? [])];
-  if (watches.length === 0)
-    return placeIn(say(LESSON_WORDS[scene.language.lang].prefix(prefix), Infinity, "ink", true), rowAt(place), "start");
+  if (watches.length === 0) return [];
   const { member = "", state } = watches.at(-1) ?? {};
   if (member !== scene.model.store.member)
     return placeIn(

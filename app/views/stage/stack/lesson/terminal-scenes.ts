@@ -53,8 +53,8 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
     ? { ...cause.options, chain: null, hops: [] }
     : { ...cause.options, hops: [...lessonHops(lesson, cause, language.lang), ...stepped] };
   // If only one terminal has room, a table's lesson is about the one that is watching.
-  const watcher = hasTable && [...store.watches.values()].find(({ state }) => state !== "cancelled")?.client;
-  const recent = [...new Set([...(watcher ? [watcher] : []), ...byLastCommand(store)])];
+  const watch = [...store.watches.values()].find(({ state }) => state !== "cancelled");
+  const recent = hasTable && watch && layout.cards.length === 1 ? [watch.client] : byLastCommand(store);
   const whole = terminalSceneOf({ ...parts, layout }, store, { ...options, recent });
   const scene = isLow ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } } : whole;
   const table = hasTable ? revisionTable(lesson, scene) : isChallenge && challengeTable(lesson, scene);

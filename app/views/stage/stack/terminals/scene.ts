@@ -166,7 +166,7 @@ function terminalContent(
   const messages = TERMINAL_MESSAGES[language.lang];
   const wait = busy ? waitOf(view, id) : null;
   // The client is not told why its member is silent, so the reason is left to that member's lane and to the headline.
-  const isStalled = wait?.request && waitText(view, wait, language).stall !== undefined;
+  const request = wait?.request && waitText(view, wait, language);
   const claim = [...(etcd.claims?.values() ?? [])].findLast(({ client, goneAt }) => client === id && goneAt === null);
   const isWatching = [...etcd.watches.values()].some(({ client, state }) => client === id && state !== "cancelled");
   const standing = (): string => {
@@ -179,7 +179,7 @@ function terminalContent(
     fault: faultText(view, id, language.lang),
     box,
     terminal,
-    status: isStalled ? messages.waitsFor(wait.member) : busy ? standing() : "",
+    status: request?.stall ? request.where : busy ? standing() : "",
   };
 }
 
