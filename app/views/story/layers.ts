@@ -4,7 +4,7 @@ import type { Plot, Story, StoryScene } from "../../../engine/replay.ts";
 export type StagedStory = Pick<Story, "spec" | "hasStack" | "picture" | "script" | "reruns">;
 
 /** The views of a stage. `drawing` shows one layer, and the others several. Each is a download of its own. */
-export type Layers = "drawing" | "members" | "plain" | "terminals" | PicturedSystem;
+export type Layers = "drawing" | "members" | "outcomes" | "plain" | "terminals" | PicturedSystem;
 
 /** The run of a scene's chapter, unless that is the story's own run. */
 export function rerunAt({ script, reruns }: StagedStory, index: number): Plot | undefined {
@@ -29,5 +29,7 @@ export function allLayersOf(story: StagedStory, rerun?: Plot): Layers[] {
   const shown = scenes?.length ? scenes : [story.script?.scenes[0]];
   const layers = shown.map((scene) => layersOf(story, scene, rerun));
   if ((rerun ?? story).hasStack) layers.push(layersOf(story, { ...shown[0], show: "stack" }, rerun));
+  // A table of outcomes ends its story, so it belongs to the last scene's run.
+  if (story.script?.staging?.outcomes && rerunAt(story, Infinity) === rerun) layers.push("outcomes");
   return [...new Set(layers)];
 }
