@@ -22,9 +22,12 @@ const ANSWERS = {
   "log-replication": "One",
   revisions: "1",
   lease: "Both",
+  watch: "Nothing",
+  "fair-lock": "Only B",
   "transaction-lock": "C",
   "zookeeper-lock": "Still B",
   "setnx-lock": "B",
+  "same-fault": "OK",
   fencing: "Accepted",
 };
 

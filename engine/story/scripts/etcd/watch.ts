@@ -39,7 +39,7 @@ export const WATCH: ScriptedStory = {
     topic: ["Watches and key prefixes", "前缀、监听与配置订阅"],
     poster: 1.4,
     speed: 0.04,
-    staging: { detail: "revision-table" },
+    staging: { subject: "store", detail: "revision-table" },
     scenes: [
       {
         when: { is: "typed", text: "watch" },

@@ -49,7 +49,7 @@ export const SAME_FAULT: ScriptedStory = {
     topic: ["One fault, three systems", "同一个故障，三种系统"],
     poster: 0.6,
     speed: 1,
-    staging: { outcomes: THREE_OUTCOMES },
+    staging: { subject: "servers", outcomes: THREE_OUTCOMES },
     scenes: [
       {
         when: called(A, "put"),
