@@ -78,8 +78,9 @@ function screenOf(window, font) {
 /**
  * @param {Room} window
  * @param {Draw} draw
+ * @returns {Promise<string>}
  */
-async function stretchyAt(window, draw) {
+async function stretchyAt(window, draw, attempts = 3) {
   const markup = await draw(window);
   /** @param {keyof Room} direction */
   async function neighboursAlong(direction) {
@@ -89,11 +90,15 @@ async function stretchyAt(window, draw) {
       if (differsOnlyInLengths(markup, other)) neighbours.push({ step, markup: other });
       if (neighbours.length === 2) break;
     }
-    if (neighbours.length > 0) return neighbours;
-    throw new Error(
-      `At ${window.width} by ${window.height}, every other ${direction} changes more than the page's lengths. ` +
-        "If an attribute holds a length, add it to GEOMETRY in stretch.ts.",
-    );
+    return neighbours;
   }
-  return makeStretchy(markup, await neighboursAlong("width"), await neighboursAlong("height"));
+  const wider = await neighboursAlong("width");
+  const higher = await neighboursAlong("height");
+  if (wider.length > 0 && higher.length > 0) return makeStretchy(markup, wider, higher);
+  // On an overloaded machine, a drawing can differ from a later one of the same window, and then matches no neighbour.
+  if (attempts > 1 && (await draw(window)) !== markup) return await stretchyAt(window, draw, attempts - 1);
+  throw new Error(
+    `At ${window.width} by ${window.height}, every other ${wider.length === 0 ? "width" : "height"} changes more ` +
+      "than the page's lengths. If an attribute holds a length, add it to GEOMETRY in stretch.ts.",
+  );
 }
