@@ -7,10 +7,11 @@ export const END_CARD_MESSAGES = defineMessages({
     about: "What Raft and etcd’s store guarantee, how four locks pick their holder, and why all of them need fencing.",
     score: (right: ReactNode, answered: ReactNode, asked: number): ReactNode => (
       <>
-        You answered {answered} of the {asked} questions, and got {right} right.
+        You answered {answered} of the {asked} questions, and got {right} right. On each visit to a lesson, the first
+        reply counts.
       </>
     ),
-    right: "✓ You predicted this.",
+    right: "✓ You got its question right.",
     missed: "✗ Missed. Try again: ",
     open: "Not answered yet: ",
     tour: {
@@ -76,10 +77,10 @@ export const END_CARD_MESSAGES = defineMessages({
     about: "Raft 和 etcd 的存储保证了什么，四种锁如何选出持有者，以及它们为什么都需要 fencing。",
     score: (right, answered, asked) => (
       <>
-        {asked} 道题中，你回答了 {answered} 道，答对 {right} 道。
+        {asked} 道题中，你回答了 {answered} 道，答对 {right} 道。每次打开一课，只算第一次回答。
       </>
     ),
-    right: "✓ 你猜对了。",
+    right: "✓ 这一课的问题答对了。",
     missed: "✗ 没猜中，再试一次：",
     open: "还没回答：",
     tour: {

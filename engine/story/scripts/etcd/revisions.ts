@@ -44,8 +44,8 @@ export const REVISIONS: ScriptedStory = {
         when: { is: "typed", text: "put price 10" },
         title: ["Every change gets a number.", "每次修改都有一个编号。"],
         text: [
-          "The number is the revision: one counter for the whole store. An empty store is at 1, so this write, a put, is revision 2. The new key keeps that as its create_revision.",
-          "这个编号叫 revision，整个存储共用一个计数器。空的存储是 1，所以这次写入（put）是 revision 2。新建的键把它记为自己的 create_revision。",
+          "etcd stores named values, or keys, on servers that run Raft: its members. The number is the revision. It starts at 1, so this write, a put, gets 2. The new key keeps that as its create_revision.",
+          "etcd 把有名字的值（键）存在运行 Raft 的服务器（成员）上。这个编号叫 revision，从 1 开始，所以这次写入（put）得到 2。新建的键把它记为自己的 create_revision。",
         ],
         claims: [all({ is: "key", key: "price", value: "10", revision: 2 }, numbers(2, 2, 1))],
         show: "stack",
@@ -56,8 +56,8 @@ export const REVISIONS: ScriptedStory = {
         when: { is: "typed", text: "put price 12" },
         title: ["A put overwrites nothing.", "put 不会覆盖任何东西。"],
         text: [
-          "The old price stays beside the new one, which is called MVCC. The key’s mod_revision is its latest change, 3. Its version counts its puts, 2.",
-          "旧价格仍留在新价格旁边，这叫 MVCC。键的 mod_revision 是它最近一次修改，现在是 3；version 是它被写入的次数，现在是 2。",
+          "The old price stays beside the new one: the store is multi-version (MVCC). The key’s mod_revision is its latest change, 3. Its version counts its puts, 2.",
+          "旧价格仍留在新价格旁边，这叫多版本（MVCC）。键的 mod_revision 是它最近一次修改，现在是 3；version 是它被写入的次数，现在是 2。",
         ],
         claims: [all({ is: "key", key: "price", value: "12", revision: 3 }, numbers(2, 3, 2))],
         show: "stack",
@@ -82,7 +82,7 @@ export const REVISIONS: ScriptedStory = {
         when: { is: "typed", text: "txn" },
         title: ["A transaction: if, then.", "事务：先判断，再执行。"],
         text: [
-          "If the price’s mod_revision is still 3, lower it and start a sale. Both changes share revision 4. Nobody can see one without the other.",
+          "Try to lower the price and start a sale, if the price’s mod_revision is still 3. Both changes share revision 4. Nobody can see one without the other.",
           "如果价格的 mod_revision 仍然是 3，就降价并开始促销。两处修改共用 revision 4，谁也不会只看到其中一处。",
         ],
         claims: [

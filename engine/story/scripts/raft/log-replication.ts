@@ -33,10 +33,10 @@ export const LOG_REPLICATION: ScriptedStory = {
         when: 0.26,
         title: ["A client sends “x” to the leader.", "客户端把“x”发给领导者。"],
         text: [
-          "Each server has a log, which is a numbered list of entries. So far it holds only the no-op, an empty entry with which n1 began its term.",
-          "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目（no-op）。",
+          "Each server has a log, a numbered list of entries. So far it holds only the no-op, the empty entry with which n1 began its term. That one is committed, which means final.",
+          "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目（no-op）。它已经提交，也就是不可再改。",
         ],
-        claims: [always(all(leads(N1), copies("", 3))), { is: "sent", kind: "request", to: N1 }],
+        claims: [always(all(leads(N1), copies("", 3), commitIndex(N1, 1))), { is: "sent", kind: "request", to: N1 }],
         show: "stack",
         hides: ["indexes"],
       },
@@ -73,7 +73,7 @@ export const LOG_REPLICATION: ScriptedStory = {
       {
         when: commitIndex(N1, 2),
         ask: {
-          question: ["How many replies does n1 need before “x” is final?", "n1 要收到几个回复，“x”才算定下来？"],
+          question: ["How many replies does n1 need to commit “x”?", "n1 要收到几个回复，才能提交“x”？"],
           choices: [
             { label: ["None", "一个也不用"], fact: replies(0) },
             {
@@ -89,8 +89,8 @@ export const LOG_REPLICATION: ScriptedStory = {
         },
         title: ["One reply makes a majority: “x” is committed.", "一个回复就凑足多数派：“x”已提交。"],
         text: [
-          "Committed means final. matchIndex records what each follower has. With two copies, n1 moves commitIndex to 2. It applies “x”: it carries the write out.",
-          "提交就是不可再改。matchIndex 记录跟随者确认到了哪里。已有两台存下，n1 便把 commitIndex 推进到 2，并应用“x”，即执行这次写入。",
+          "matchIndex records what each follower has, and commitIndex the last committed entry. With two copies, n1 moves that to 2. It applies “x”: it carries the write out.",
+          "matchIndex 记录跟随者确认到了哪里，commitIndex 记录提交到了哪里。已有两台存下，n1 便把它推进到 2，并应用“x”，即执行这次写入。",
         ],
         claims: [
           all(any(all(matchIndex(N2, 2), matchIndex(N3, 1)), all(matchIndex(N2, 1), matchIndex(N3, 2))), {

@@ -38,7 +38,8 @@ export function historyMarks(grid: Grid, key: KeyView | undefined): Mark[] {
 function numberMarks({ rowAt, cellAt, say, nameWidth }: Grid, key: KeyView | undefined): Mark[] {
   if (key === undefined) return [];
   const puts = key.changes.filter(({ type }) => type === "put");
-  return FIELDS.flatMap(([name, field], i) => [
+  // Until a key changes, its other two numbers say nothing new, and the lesson has not explained them.
+  return FIELDS.slice(0, puts.length > 1 ? FIELDS.length : 1).flatMap(([name, field], i) => [
     ...placeIn(say([name], nameWidth, "ink-2"), rowAt(FIRST_NUMBER + i), "start"),
     ...puts.flatMap((put) => {
       const isLatest = put === key.changes.at(-1);
