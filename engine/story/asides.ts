@@ -6,7 +6,7 @@ import { not } from "./facts.ts";
 import { HANDOVER, stopsByItself } from "./narrator/locks.ts";
 import { narrate, type NarratedName } from "./narrator/narrate.ts";
 import type { Aside } from "./aside.ts";
-import type { RecordedAction, Replay } from "./replay.ts";
+import { type RecordedAction, type Replay, valueAt } from "./replay.ts";
 import { hasSingleLock, serverStatus } from "./status.ts";
 import type { Localized } from "./story-data.ts";
 
@@ -41,7 +41,7 @@ export function withAsides(replay: Replay): Replay {
   const ofRequests = events.filter(({ what }) => OF_REQUESTS.test(what));
   const asides = {
     ofActions: replay.userActions.map((action) => asidesOf(action, replay)),
-    ofLock: ofLock.flatMap((event) => asideOf(event, replay, "lock") ?? []),
+    ofLock: ofLock.flatMap((event) => asideOf(withoutIdleToken(event, replay), replay, "lock") ?? []),
     ofRequests: ofRequests.flatMap((event) => asideOf(onceShown(event, replay), replay, "servers") ?? []),
   };
   return { ...replay, asides };
@@ -53,6 +53,12 @@ function asideOf(event: RunScene, replay: Replay, show: Aside["show"], byUser = 
   const [{ at }, claims] = [event, [...facts, ...(printed ? [printed] : [])].map((fact) => always(fact))];
   if (title === undefined || violatedAt(claims, replay, { from: at, to: at }) !== null) return null;
   return { at, title, text, claims, show };
+}
+
+/** Only the last essential explains tokens, so a token is named only in a run that checks it. */
+function withoutIdleToken(event: RunScene, { fenced }: Replay): RunScene {
+  const isIdle = event.what === "lock-taken" && !valueAt(fenced, event.at);
+  return isIdle ? { ...event, figures: { ...event.figures, token: null } } : event;
 }
 
 /** An answer is narrated when the console has printed it. */

@@ -85,6 +85,12 @@ describe("nothing is asked", () => {
   });
 });
 
+it("a reader who does at the question what the script was about to still gets the scene", () => {
+  const replay = replayOf(plotOf(FENCING), [{ at: 17 * SECOND, command: { type: "resume", process: A } }]);
+  const [aside, scene] = layOut(FENCING.script, 0, replay).scenes.slice(2);
+  expect([aside?.title[0], scene?.index, scene?.rests, scene?.ask]).toEqual(["You resumed A.", 2, true, undefined]);
+});
+
 it("with Play, the essentials take at most 21 minutes", { timeout: 120_000 }, () => {
   const seconds = NARRATED_STORIES.filter(({ id }) => ESSENTIALS.includes(id)).flatMap((story) =>
     story.script.scenes.flatMap(({ chapter }, first) =>

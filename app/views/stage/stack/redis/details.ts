@@ -60,8 +60,12 @@ function clockOf(scene: SceneContent, id: ProcessId): Clock {
 /** The calls that have been answered. PEXPIRE decides nothing, and would displace the answer that does. */
 function callsOf({ replay, at }: Played, id: ProcessId): Call[] {
   const wire = replay.programs.find((program) => program.id === id)?.wire ?? [];
+  // A restarted client has forgotten its earlier answers.
+  const crash = replay.account.spans.findLast(
+    ({ kind, process, to }) => kind === "down" && process === id && (to ?? Infinity) <= at,
+  );
   return wire.flatMap(({ requestName: name, server, at: sentAt, lost }, i) => {
-    if (name === null || name === "PEXPIRE" || lost) return [];
+    if (name === null || name === "PEXPIRE" || lost || sentAt < (crash?.to ?? -Infinity)) return [];
     const next = wire.find((message, j) => j > i && message.at > sentAt && message.server === server);
     if (next?.requestName !== null || next.lost || next.at + next.duration > at) return [];
     return { name, result: next.summary.split(" ")[0] ?? "", answeredAt: next.at + next.duration };
@@ -79,8 +83,9 @@ function decidingAnswer(scene: SceneContent, id: ProcessId, calls: readonly Call
   if (last.name === "GET") {
     // The client judged the deadline when it got it, and sleeps until it asks again.
     const judgedAt = scene.view.at - (at - last.answeredAt);
-    const hasPassed = got < readingOf(redisOf(scene.view).clocks.get(id), judgedAt);
-    return [{ wordings: messages[hasPassed ? "passed" : "ahead"](secondsOf(scene, got)), paint: "ink", isLarge: true }];
+    const hasPassedAt = (time: Micros): boolean => got < readingOf(redisOf(scene.view).clocks.get(id), time);
+    const verdict = hasPassedAt(judgedAt) ? "passed" : hasPassedAt(scene.view.at) ? "wasAhead" : "ahead";
+    return [{ wordings: messages[verdict](secondsOf(scene, got)), paint: "ink", isLarge: true }];
   }
   const first = messages.expected(secondsOf(scene, expected));
   const second = messages.got(secondsOf(scene, got));
