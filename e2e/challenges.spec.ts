@@ -346,7 +346,7 @@ test("progress is exported and imported", async ({ page }) => {
   await page.locator(".progress summary").click();
   await page.locator(".progress input").setInputFiles(upload({ finished: "all" }));
   await expect(page.getByText("This is not a Lockstep progress file.")).toBeVisible();
-  const progress = { progress: 1, finished: ["minority", "challenge=leaderless"] };
+  const progress = { progress: 1, finished: ["minority", "challenge=leaderless"], predictions: { lease: false } };
   await page
     .locator(".progress input")
     .setInputFiles(upload({ ...progress, finished: [...progress.finished, "gone", 7] }));

@@ -67,6 +67,7 @@ const asWordedNow = (fact: string): string =>
 /**
  * Runs in the page. The whole stack's picture has fewer words than the releases had, and keeps the rest as accessible
  * names. So the visible text is followed by the text that a screen reader gets, without its punctuation.
+ * A lesson's title stands in the tab.
  */
 function pageWords(): string {
   const spoken = (node: Node): string => {
@@ -75,7 +76,11 @@ function pageWords(): string {
     return [node.ariaLabel, node.ariaDescription, ...Array.from(node.childNodes, spoken)].join(" ");
   };
   const picture = document.querySelector("[data-sandbox=picture], [data-story-stack]");
-  return `${document.body.innerText} ${picture ? spoken(picture).replaceAll(/[:,]/g, "") : ""}`.replaceAll(/\s+/g, " ");
+  const title = document.querySelector("[data-position]") ? document.title : "";
+  return `${document.body.innerText} ${title} ${picture ? spoken(picture).replaceAll(/[:,]/g, "") : ""}`.replaceAll(
+    /\s+/g,
+    " ",
+  );
 }
 
 /** ZooKeeper has no terms, so its picture keeps those of the Raft that stands in for it in each server's panel. */

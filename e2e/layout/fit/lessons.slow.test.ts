@@ -218,7 +218,7 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "A’s key is gone|No. Just expired|Yes, for 2 s more",
   ],
   watch: [
-    81,
+    78,
     "t2|watch app/|PUT|app/mode|other|-app/size",
     "n1’s store|night|deleted|watch stopped",
     "n3’s store|watch app/|PUT|n3 lacks these|-night",
@@ -288,6 +288,15 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "one lock|sentinel",
     "etcd|ZooKeeper|Redis|Only B|Only A|A and B|-one lock",
     "etcd|ZooKeeper|Redis|If A pauses instead, can it overwrite B’s update?|-one lock",
+  ],
+  fencing: [
+    80,
+    "I have the lock.|empty|just before: write the file|-token 2",
+    "B’s update|No. Just expired|Yes, for 13 s more|A’s key is gone",
+    "A’s update|B’s update is lost",
+    "token 2|checks tokens",
+    "token 3|highest token: 3",
+    "B’s update|A is refused: 2 < 3",
   ],
   "job-election": [
     90,

@@ -45,8 +45,8 @@ export const WATCH: ScriptedStory = {
         when: { is: "typed", text: "watch" },
         title: ["A put wakes a watcher.", "一次写入，唤醒监听者。"],
         text: [
-          "A watch subscribes to changes. Terminal t2 watches all keys that begin with app/. It is told of app/mode at once, but not of “other”.",
-          "监听就是订阅修改。终端 t2 监听所有以 app/ 开头的键。app/mode 一写入，它就收到通知；写入“other”则不会。",
+          "A watch subscribes to changes. Terminal t2 watches the keys that begin with app/. It hears of app/mode, but not of “other”.",
+          "监听就是订阅修改。终端 t2 监听以 app/ 开头的键。它收到了 app/mode，但没有“other”。",
         ],
         claims: [
           all(
@@ -64,8 +64,8 @@ export const WATCH: ScriptedStory = {
         when: { is: "reaches", who: N3, count: 1 },
         title: ["n3 misses two changes.", "n3 错过了两次修改。"],
         text: [
-          "t2 has stopped watching. After revision 4, n3 is isolated. n1 and n2 are a quorum, and continue: 5 changes the mode, and 6 deletes the size.",
-          "t2 已停止监听。revision 4 之后，n3 被隔离。n1 和 n2 是多数派，照常工作：revision 5 修改了 mode，revision 6 删除了 size。",
+          "t2 has stopped watching. After revision 4, n3 is isolated. The others continue: 5 changes the mode, and 6 deletes the size.",
+          "t2 已停止监听。revision 4 之后，n3 被隔离。另外两台照常工作：5 修改了 mode，6 删除了 size。",
         ],
         claims: [
           { is: "key", key: "app/size", value: "8", revision: 4 },
@@ -84,8 +84,8 @@ export const WATCH: ScriptedStory = {
         when: { is: "typed", text: "watch" },
         title: ["A watch can begin in the past.", "监听可以从过去开始。"],
         text: [
-          "t2 last saw revision 3, so it asks for app/ from 4 on, this time at n3. It gets 4, which was written while it was away.",
-          "t2 上次看到的是 revision 3，于是从 4 开始重新监听 app/，这次连的是 n3。它补收到了离开期间写入的 revision 4。",
+          "t2 last saw revision 3, so it watches from 4 on, this time at n3. It gets 4, which it had missed.",
+          "t2 上次看到的是 revision 3，于是从 4 开始监听，这次连的是 n3。它补收到了错过的 4。",
         ],
         claims: [all(watched(3, 4), { is: "printed", lines: ["PUT", "app/size", "8"] })],
         show: "stack",

@@ -101,8 +101,8 @@ export const SAME_FAULT: ScriptedStory = {
         when: down(N1),
         title: ["n1 crashes. Again there is one holder.", "n1 宕机，持有者仍然只有一个。"],
         text: [
-          "The others elect a leader, and the clients reconnect. This program tries again: A finds no znode of its own, and creates one. Only now does it get the lock, and B queues.",
-          "其余的服务器选出新领导者，客户端重新连接。这个程序会重试：A 没找到自己的 znode，于是再创建一个。这时它才拿到锁，B 在后面排队。",
+          "The others elect a leader. This program reconnects and tries again: A finds no znode of its own, and creates one. It gets the lock, and B queues.",
+          "其余的服务器选出新领导者。这个程序会重连再试：A 没找到自己的 znode，于是再创建一个。它拿到锁，B 在后面排队。",
         ],
         claims: [all(HAS_LEADER, called(A, "create", 3), believes(A), holds(A), waits(B)), NEVER_TWO],
         show: "stack",
@@ -119,8 +119,8 @@ export const SAME_FAULT: ScriptedStory = {
         when: called(A, "SET"),
         title: ["Redis says OK without waiting.", "Redis 不等复制就答复 OK。"],
         text: [
-          "One server, the primary, takes the writes. A replica keeps a copy. Their link fails, so only n1 has A’s key, which holds a random ID. But A has the lock already.",
-          "写入都交给一台服务器，即主节点，副本节点保存一份拷贝。两者的连接断了，只有 n1 有 A 的键（值是一个随机 ID），可 A 已经拿到了锁。",
+          "The primary takes the writes, and a replica keeps a copy. Their link fails, so only n1 has A’s key, with its random ID. But A has the lock.",
+          "写入都交给主节点，副本节点保存一份拷贝。两者的连接断了，只有 n1 有 A 的键（值是随机 ID），可 A 已经拿到了锁。",
         ],
         claims: [all(IS_CUT, believes(A), { is: "kept", who: A, on: [N1] })],
         show: "stack",

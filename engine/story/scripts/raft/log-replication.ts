@@ -33,7 +33,7 @@ export const LOG_REPLICATION: ScriptedStory = {
         when: 0.26,
         title: ["A client sends “x” to the leader.", "客户端把“x”发给领导者。"],
         text: [
-          "Each server has a log, a numbered list of entries. So far it holds only the no-op, the empty entry with which n1 began its term. That one is committed, which means final.",
+          "Each server has a log, a numbered list of entries. So far it holds only the no-op, the empty entry with which n1 began its term. It is committed, which means final.",
           "每台服务器都有一份日志，即一串带编号的条目。目前只有 n1 上任时追加的那个空条目（no-op）。它已经提交，也就是不可再改。",
         ],
         claims: [always(all(leads(N1), copies("", 3), commitIndex(N1, 1))), { is: "sent", kind: "request", to: N1 }],
