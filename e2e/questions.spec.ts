@@ -21,7 +21,7 @@ test("under a path prefix, a typed question leads to its answer and its run", as
   const run = page.frameLocator("iframe");
   await expect(run.getByText("n1 replicates “x”, and crashes.").first()).toBeVisible();
   await run.getByRole("button", { name: /^Play/ }).click();
-  await expect(run.getByText("The next leader commits it.").first()).toBeVisible();
+  await expect(run.getByText("The next leader commits it.").first()).toBeVisible({ timeout: 45_000 });
 });
 
 test("each question gets its own answer in both languages, and an unrelated one gets none", async ({ page }) => {

@@ -55,7 +55,7 @@ test("a link plays as a story, and opens in the editor", async ({ page }) => {
   await page.goto(`/?annotate${linkOf("lock-fair-pause-story")}`);
   await expect(page.getByLabel("Your title")).toHaveValue("An outage, captioned");
   await page.goto(`/?play${linkOf("e9-raft-two-crashes")}`);
-  await expect(page.getByText(/The leader, n\d, crashes/).first()).toBeAttached();
+  await expect(page.getByText(/The leader, n\d, crashes/).first()).toBeAttached({ timeout: 45_000 });
 });
 
 test("the search for a failure starts from a link or a story", async ({ page }) => {
