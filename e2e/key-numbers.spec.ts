@@ -16,7 +16,7 @@ test("the stage shows a key's three numbers, a comparison's actual value and the
   await expect(store).toContainText(/Then.*ran for B.*Else/);
 
   await page.goto("/story/fair-lock/?scene=1");
-  await expect(page.locator("[data-card]")).toContainText(Array(3).fill(/lock\/\w{8}/));
+  await expect(page.locator("[data-card]")).toContainText(["lock/‹A›", "lock/‹B›", "lock/‹C›"]);
   await page.goto("/story/fair-lock/?scene=4");
   await expect(store.locator("[data-key]")).toContainText([/revision 2/, /revision 3/, /revision 4/]);
 });

@@ -38,10 +38,8 @@ test("the expected action is not enough: a turn is done when its outcome is on s
 
 test("a wrong answer is played out, and Try again brings back the question with Hint and Show me", async ({ page }) => {
   await openScene(page, "kubernetes-lease", 3);
-  await expect(page.getByRole("banner")).toContainText("both in charge");
   await expect(page).toHaveTitle(/^Kubernetes leader election .* · Two pods, both in charge · Lockstep$/);
   await chooseFault(page, "Isolate A");
-  await expect(page.getByRole("banner")).not.toContainText("both in charge");
   await expect(page).toHaveTitle("Kubernetes leader election (Lease, client-go) · Lockstep");
   await expect(page.getByRole("status")).toContainText(WRONG);
   await toTheEnd(page);

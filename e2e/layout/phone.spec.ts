@@ -29,6 +29,7 @@ test("a lesson invites a click on a server only while it draws one", async ({ pa
   const hint = page.getByText("Pick a server to crash it.").filter({ visible: true });
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto("/?story=revisions&autoplay=0");
+  await page.locator("[data-menu=faults] summary").click();
   await expect(hint).toHaveCount(1);
   await page.setViewportSize({ width: 360, height: 740 });
   await expect(page.locator("[data-member]")).toHaveCount(0);
