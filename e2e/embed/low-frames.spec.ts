@@ -17,13 +17,14 @@ const SIZES = [
 const TYPE_MIN = 11;
 
 const IN_THE_PICTURE = NARRATED_STORIES.filter(
-  ({ id, script }) => ESSENTIALS.includes(id) && script.scenes[0]?.show === "stack",
+  ({ id, script }) =>
+    [...ESSENTIALS, "whole-stack", "pause-open-write"].includes(id) && script.scenes[0]?.show === "stack",
 );
 
 /** A picture that needs more than its room is scaled down. */
 async function smallestSeen(page: Page): Promise<number> {
   const picture = page.locator("[data-story-stack] > :last-child");
-  const scale = await picture.evaluate((element) => Number(getComputedStyle(element).scale));
+  const scale = await picture.evaluate((element) => Number(getComputedStyle(element).scale.replace("none", "1")));
   return Math.min(await smallestType(page.locator("main")), scale * (await smallestType(picture)));
 }
 
@@ -35,7 +36,7 @@ async function expectReadable(page: Page, fragment: string, scenes: number): Pro
     const caption = page.locator("p[aria-atomic]");
     for (let scene = 1; scene <= scenes; scene += 1) {
       const where = `scene ${scene} at ${size.width}x${size.height}`;
-      await expect(page.locator("[data-story-stack] > :nth-child(2)")).toBeVisible();
+      await expect(page.locator("[data-story-stack] > :nth-child(2), [data-outcomes]")).toBeVisible();
       expect.soft(await smallestSeen(page), where).toBeGreaterThanOrEqual(TYPE_MIN);
       expect.soft(await layoutDefects(page), where).toEqual([]);
       if (scene === scenes) break;
@@ -66,7 +67,7 @@ test("a low frame has its title on the poster, and its faults in one menu", asyn
   await page.getByRole("button", { name: /^Play/ }).click();
   await expect(title).toHaveClass("sr-only");
   await page.getByRole("group", { name: "Faults" }).locator("summary").click();
-  const crash = page.getByRole("button", { name: "Crash the leader" });
+  const crash = page.getByRole("button", { name: "Crash n1" });
   await expect(crash).toBeInViewport({ ratio: 1 });
   await crash.click();
   await expect(page.locator("p[aria-atomic]")).toContainText("You crashed n1.");
@@ -86,6 +87,6 @@ test("an embed that sizes itself never asks for a low frame", async ({ page, hos
   );
   await page.getByRole("button", { name: /Play/ }).click();
   const frame = page.frameLocator("iframe");
-  await expect(frame.getByRole("button", { name: "Crash the leader" })).toBeVisible();
+  await expect(frame.getByRole("button", { name: "Crash the holder" })).toBeVisible();
   await expect(frame.locator("main")).not.toHaveAttribute("data-low");
 });

@@ -3,7 +3,8 @@
  * `vocabulary.ts` needs no translation or synonym here.
  */
 export const KEYWORDS: Readonly<Record<string, string>> = {
-  "whole-stack": "etcd lock, lock on raft, getting started, beginner, 入门",
+  tour: "why a lock, race condition, shared counter, read-modify-write, introduction, getting started, beginner, 入门, 竞态条件, 为什么需要锁",
+  "whole-stack": "etcd lock, lock on raft",
   "first-election": `raft, raft consensus, raft leader election, follower, follower state, candidate, follower role, candidate role, states, term, heartbeat,
     election timeout, requestvote, become leader, one vote per term, 状态转换`,
   "crash-the-leader":
@@ -43,6 +44,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
     "etcd lock, etcd distributed lock, queue, key prefix, lease heartbeat, starvation, lock contention, 饥饿",
   "pause-open-write": `distributed lock, gc pause, client pause, two holders, mutual exclusion, stale holder, lock expires,
     kleppmann, ddia, lost update, race`,
+  fencing: "gc pause, client pause, late write, lost update, kleppmann",
   "fencing-token": "fencing, sequencer, monotonic token, stale write, stale holder, kleppmann, ddia, 单调递增",
   "fence-the-read": "read modify write, lost update, oversell, inventory, 库存, 超卖, 秒杀",
   "redis-lock": `redis lock, redis distributed lock, redlock, lua script, unique value, release own lock, antirez,

@@ -72,8 +72,9 @@ export const EN = {
   takesFrom: (token: string) => `accepts tokens ≥ ${token}`,
 
   ...MEMBERS_EN,
-  clickServer: "Click a server to crash it.",
+  clickServer: "Pick a server to crash it.",
   moreFaults: "More faults",
+  crashHolder: "Crash the holder",
   isolateLeader: "Isolate the leader",
   crashMore: "Crash one more",
   applied: "applied",

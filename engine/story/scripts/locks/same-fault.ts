@@ -3,7 +3,7 @@ import { SECOND } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import { A, at, B, labOf, N1, N2, N3, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
-import { all, type Fact } from "../../facts.ts";
+import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story-data.ts";
 import { copies, down, HAS_LEADER } from "../facts.ts";
 import {
@@ -18,6 +18,7 @@ import {
   waits,
   wronglyBelieves,
 } from "./parts.ts";
+import { THREE_OUTCOMES } from "./same-fault-table.ts";
 
 const CLIENTS = [who(0.5), who(3)];
 const PARAMS = { work: 20 * SECOND, ttl: 30 * SECOND, beatFirst: null, retry: SECOND };
@@ -48,6 +49,7 @@ export const SAME_FAULT: ScriptedStory = {
     topic: ["One fault, three systems", "同一个故障，三种系统"],
     poster: 0.6,
     speed: 1,
+    staging: { subject: "servers", outcomes: THREE_OUTCOMES },
     scenes: [
       {
         when: called(A, "put"),
@@ -99,8 +101,8 @@ export const SAME_FAULT: ScriptedStory = {
         when: down(N1),
         title: ["n1 crashes. Again there is one holder.", "n1 宕机，持有者仍然只有一个。"],
         text: [
-          "The others elect a leader. This program tries again: A finds no znode of its own, and creates one. Only now does it get the lock, and B queues.",
-          "其余的服务器选出新领导者。这个程序会重试：A 没找到自己的 znode，于是再创建一个。这时它才拿到锁，B 在后面排队。",
+          "The others elect a leader. This program reconnects and tries again: A finds no znode of its own, and creates one. It gets the lock, and B queues.",
+          "其余的服务器选出新领导者。这个程序会重连再试：A 没找到自己的 znode，于是再创建一个。它拿到锁，B 在后面排队。",
         ],
         claims: [all(HAS_LEADER, called(A, "create", 3), believes(A), holds(A), waits(B)), NEVER_TWO],
         show: "stack",
@@ -117,8 +119,8 @@ export const SAME_FAULT: ScriptedStory = {
         when: called(A, "SET"),
         title: ["Redis says OK without waiting.", "Redis 不等复制就答复 OK。"],
         text: [
-          "One server, the primary, takes the writes. A replica keeps a copy. Their link fails, so only n1 has A’s key. But A has the lock already.",
-          "写入都交给一台服务器，即主节点，副本节点保存一份拷贝。两者的连接断了，只有 n1 有 A 的键，可 A 已经拿到了锁。",
+          "The primary takes the writes, and a replica keeps a copy. Their link fails, so only n1 has A’s key, with its random ID. But A has the lock.",
+          "写入都交给主节点，副本节点保存一份拷贝。两者的连接断了，只有 n1 有 A 的键（值是随机 ID），可 A 已经拿到了锁。",
         ],
         claims: [all(IS_CUT, believes(A), { is: "kept", who: A, on: [N1] })],
         show: "stack",
@@ -134,6 +136,23 @@ export const SAME_FAULT: ScriptedStory = {
         ],
         claims: [all({ is: "primary", who: N2 }, OVERLAP, { is: "kept", who: B, on: [N2] }), never(expired(A))],
         show: "stack",
+        ask: {
+          question: [
+            "If n1 crashes, what will n2 say when B asks for the lock?",
+            "n1 宕机后，B 向 n2 请求加锁。n2 会怎么答复？",
+          ],
+          choices: [
+            { label: ["It is taken", "锁已被占用"], fact: all(called(B, "SET"), not(believes(B))) },
+            {
+              label: ["OK", "OK"],
+              fact: believes(B),
+              why: [
+                "A’s key never reached n2, so the lock looks free there.",
+                "A 的键从未到达 n2，在 n2 看来锁是空闲的。",
+              ],
+            },
+          ],
+        },
       },
       {
         when: 5,

@@ -92,14 +92,13 @@ function keyMarks(grid: Grid, { id, changes }: KeyView, place: number, deleted: 
   return [...placeIn(say([id], nameWidth, "ink"), rowAt(place), "start"), ...bars];
 }
 
-/** An event is drawn once it has reached the client. Until the watch begins, its row only names the prefix. */
+/** An event is drawn once it has reached the client. */
 function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: string): readonly Mark[] {
   const place = ROWS - 1;
   const prefix = target.replace(/\*$/, "");
   const watches = [...(scene.view.etcd?.watches.values() ?? [])];
-  if (watches.length === 0)
-    return placeIn(say(LESSON_WORDS[scene.language.lang].prefix(prefix), Infinity, "ink", true), rowAt(place), "start");
-  const member = watches.at(-1)?.member ?? "";
+  if (watches.length === 0) return [];
+  const { member = "", state } = watches.at(-1) ?? {};
   if (member !== scene.model.store.member)
     return placeIn(
       say(LESSON_WORDS[scene.language.lang].elsewhere(prefix, member), Infinity, "ink"),
@@ -109,12 +108,12 @@ function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: stri
   const events = watches.flatMap(({ delivered, receivedRevision }) =>
     delivered.filter(({ revision }) => revision <= receivedRevision),
   );
+  const name =
+    state === "cancelled"
+      ? say(LESSON_WORDS[scene.language.lang].stopped, nameWidth, "ink-2")
+      : row(4, sign("eye", 15, "asking"), say([`watch ${prefix}`, prefix], nameWidth - 20, "ink", true));
   return [
-    ...placeIn(
-      row(4, sign("eye", 15, "asking"), say([`watch ${prefix}`, prefix], nameWidth - 20, "ink", true)),
-      rowAt(place),
-      "start",
-    ),
+    ...placeIn(name, rowAt(place), "start"),
     ...events.flatMap(({ type, revision }) => {
       const cell = cellAt(place, revision);
       const text = say(type === "put" ? ["PUT"] : ["DELETE", "DEL"], cell.width - 4, "on-strong", true);
