@@ -122,10 +122,13 @@ export interface StoryBundle {
   /** For a user's own story: what a link to it must carry besides the run. */
   readonly own?: { readonly story: TimedAnnotation; readonly branches: Branches };
   /**
-   * A user's story that its author publishes, in a standalone file or through `src`. It gets a credit instead of the
-   * labels on its title, captions and code. The loader decides this, so no link or run file can claim it.
+   * A user's story that its author publishes, in a standalone file or through `src`, or has written in this browser.
+   * It gets a credit instead of the labels on its title, captions and code. The loader decides this, so no link or run
+   * file can claim it.
    */
   readonly isSelfHosted?: boolean;
+  /** Set for a case. It is recorded like an author's story, but its words are Lockstep's. */
+  readonly caseId?: string;
   /** Another release recorded the run, and it may end differently here. */
   readonly isApproximate?: boolean;
 }

@@ -9,6 +9,8 @@ import type { EventOf, StageEventMap } from "./protocol.ts";
 export interface StoryElement extends HTMLElement, Omit<StageMethods, "until"> {
   /** Reading this creates the iframe. */
   readonly ready: Promise<Stage>;
+  /** The content of `src`, if the page already has it. Set it before the element is connected. */
+  file?: Blob | undefined;
 }
 
 type Bubbling = { [Type in keyof StageEventMap as `lockstep-${Type}`]: CustomEvent<EventOf<Type>> };
@@ -44,6 +46,7 @@ export function define(): void {
   if (!globalThis.customElements || customElements.get(NAME)) return;
   class Story extends HTMLElement {
     static observedAttributes = ATTRIBUTES;
+    declare file: Blob | undefined;
     readonly #shadow = this.attachShadow({ mode: "open" });
     readonly #sheet = new CSSStyleSheet();
     #stage: Promise<Stage> | undefined;
@@ -163,7 +166,7 @@ export function define(): void {
       };
       this.#shadow.replaceChildren(slot);
       try {
-        return show(await mount(this, this.#options, showLate));
+        return show(await mount(this, { ...this.#options, file: this.file }, showLate));
       } catch (error) {
         const why = (error as Error).message;
         if (slot.isConnected) emit({ type: "failed", why });
@@ -174,6 +177,8 @@ export function define(): void {
       }
     }
   }
+  // React and Vue set a property only if the element has it. A field would overwrite a value from before the upgrade.
+  Story.prototype.file = undefined;
   // There is no `until` method, because Vue and React would overwrite it with the attribute of that name.
   for (const verb of VERBS)
     Object.assign(Story.prototype, {

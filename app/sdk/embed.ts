@@ -62,6 +62,8 @@ export interface Stage extends StageMethods {
 export interface MountOptions extends Options {
   /** The URL of the folder that holds Lockstep's files. */
   readonly site?: string;
+  /** The content of `src`, if the page already has it. */
+  readonly file?: Blob | undefined;
 }
 
 /** A handshake. It has no time limit, so a frame that answers late can still be used. */
@@ -103,8 +105,9 @@ function playerIn(site: string): Promise<string> {
 }
 
 /** The frame reports any failure, because it has the messages in both languages. */
-async function fetchFile(src: string): Promise<FetchedFile> {
+async function fetchFile(src: string, file?: Blob): Promise<FetchedFile> {
   const request = { type: "file", url: new URL(src, document.baseURI).href } as const;
+  if (file) return { ...request, status: 200, file };
   return await fetch(request.url)
     .then(async (response) => ({ ...request, status: response.status, file: await response.blob() }))
     .catch(() => ({ ...request, status: 0 }));
@@ -138,7 +141,7 @@ export function lookOf(place: Element): { lang: string; theme: "light" | "dark" 
  */
 export async function mount(
   where: string | Element,
-  { site = SITE, ...options }: MountOptions,
+  { site = SITE, file, ...options }: MountOptions,
   onLate?: (stage: Stage) => unknown,
 ): Promise<Stage> {
   const place = typeof where === "string" ? document.querySelector(where) : where;
@@ -151,7 +154,7 @@ export async function mount(
   frame.slot = "frame";
   // The transition fires an event when the inherited text colour changes, however the page switches its theme.
   frame.style.cssText = "display:block;width:100%;height:480px;border:0;transition:color 1ms!important";
-  if (options.src) files.set(frame, fetchFile(options.src));
+  if (options.src) files.set(frame, fetchFile(options.src, file));
   place.append(frame);
   let probe: Probe = "missing";
   // The browser may report the violation before or after the image's error.

@@ -20,5 +20,5 @@ export async function bundleOfCase(id: string, compute: Compute, lang = currentL
     compute,
   );
   if (!bundle.ok) throw new Error(`The case ${id} could not be replayed (${bundle.problem.why}).`);
-  return bundle.value;
+  return { ...bundle.value, caseId: id };
 }

@@ -1,7 +1,7 @@
 /** Released links and run files decode whole and replay event for event, or go to the engine that recorded them. */
 import { readFileSync } from "node:fs";
 import { assert, expect, it, onTestFinished, vi } from "vitest";
-import { SavedDrafts } from "../../app/pages/annotate/saved-drafts.ts";
+import { SavedDrafts } from "../../app/shared/link/saved-drafts.ts";
 import { decodeLink } from "../../app/shared/link/link.ts";
 import { releaseUrl } from "../../app/shared/link/releases.ts";
 import { decodeFile, encodeFile } from "../../app/shared/link/run-file.ts";

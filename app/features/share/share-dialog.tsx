@@ -7,6 +7,7 @@ import { linkFragment, type SharedLink, sharedRecording } from "../../playback/l
 import type { Playback } from "../../playback/playback.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
+import { isWrittenHere } from "../../shared/link/saved-drafts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
 import { Check } from "../../shared/ui/field.tsx";
@@ -19,6 +20,7 @@ import { EMBED_MESSAGES } from "./embed/messages.ts";
 import { ownFile } from "./embed/opening.ts";
 import { openingsOfRun } from "./embed/run-openings.ts";
 import { fileNameOf, isOwnStory, runFile } from "./files.ts";
+import { LessonLinks } from "./lesson-links.tsx";
 import { MESSAGES } from "./messages.ts";
 import { seemsToHavePassword } from "./password.ts";
 import { Save } from "./save.tsx";
@@ -30,6 +32,8 @@ interface Props {
   readonly onOpenFile: (file: File) => void;
   /** Opens the run in the editor. */
   readonly onAnnotate?: (() => void) | undefined;
+  /** Starts the story's talk. Only a page with scenes has it. */
+  readonly onPresent?: (() => void) | undefined;
   readonly onClose: () => void;
 }
 
@@ -39,7 +43,7 @@ export default function ShareDialog(props: Props) {
   return <ShareRun key={source} {...props} />;
 }
 
-function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props) {
+function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClose }: Props) {
   const messages = useMessages(MESSAGES);
   const language = useLanguage();
   const playback = usePlayback();
@@ -98,6 +102,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
     <EmbedDialog
       openings={openingsOfRun(info, { spec, moment: outcome, asStory, makeFile }, language)}
       footer={info.narration && info.view.story !== undefined && <TalkLinks story={info.view.story} />}
+      isDraft={isOwn && spec !== undefined && isWrittenHere(spec, info.bundle?.own?.story)}
       gif={{ fileName: `${fileNameOf(info)}.gif`, onOpen: showGif }}
       onClose={close}
     >
@@ -120,6 +125,14 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
   return (
     <Dialog title={messages.heading} close={messages.close} onClose={onClose}>
       {isOwn ? storyLink : null}
+      {onPresent && (
+        <LessonLinks
+          info={info}
+          fragment={isOwn && asStory?.ok ? asStory.value : null}
+          onPresent={onPresent}
+          onEmbed={() => setEmbedding(true)}
+        />
+      )}
       <p>{messages.contents}</p>
       {status}
       {link === null ? null : <CopyField label={messages.link} content={link} isSelected={!prefersStory} />}
@@ -128,12 +141,12 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onClose }: Props
         <CopyField
           label={messages.story}
           content={siteUrl(storyPath(story, language.lang))}
-          isSelected={prefersStory}
+          isSelected={prefersStory && !onPresent}
         />
       )}
       {link?.includes("#") && isLocal(link) ? <p>{messages.local}</p> : null}
       <div>
-        <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>{" "}
+        {!onPresent && <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>}{" "}
         {onAnnotate && <Button onClick={onAnnotate}>{messages.annotate}</Button>}
         {isEmbedding ? embed(() => setEmbedding(false)) : null}
       </div>

@@ -5,12 +5,12 @@ import type { StoryBundle } from "../../playback/playback.ts";
 import { createReplayPlayback } from "../../playback/replay/create.ts";
 import { EXTRA_SECONDS_MAX } from "../../shared/link/annotation-schema.ts";
 import type { SharedRun } from "../../shared/link/link.ts";
+import { SavedDrafts } from "../../shared/link/saved-drafts.ts";
 import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { openFile } from "../open-file.ts";
 import { Editor, EditorContext } from "./editor.ts";
 import { EditorPage } from "./page.tsx";
-import { SavedDrafts } from "./saved-drafts.ts";
 
 /** @param bundle the run's story, without any draft */
 export function startEditor(root: HTMLElement, run: SharedRun, bundle: StoryBundle): void {

@@ -4,6 +4,7 @@
  * each block's hash.
  */
 import type { Answer } from "../../sdk/protocol.ts";
+import { addStyle } from "../../shared/player/added-styles.ts";
 import { blockPath, loadedPlayerFile, loadPlayerFile } from "../../shared/player/files.ts";
 import { type ChunkTable, MAIN, type Packed } from "../../shared/player/manifest.ts";
 import { inlineBlock } from "../../shared/player/packed.ts";
@@ -111,10 +112,9 @@ async function workerProgram(path: string, systems?: readonly string[]): Promise
   return `(${String(run)})({${entries.join()}},"${path}",{})`;
 }
 
-/** The policy allows no second style element, so a chunk's rules join the page's sheet, as one rule. */
-function addStyle(css: string): void {
-  const sheet = document.head.querySelector("style")?.sheet;
-  sheet?.insertRule(`@media all{${css}}`, sheet.cssRules.length);
+function addChunkStyle(css: string): void {
+  const style = document.head.querySelector("style");
+  if (style !== null) addStyle(style, css);
 }
 
 // The translations are in the main block, so this script has its own.
@@ -125,7 +125,7 @@ function showFailure(message: string): void {
 function start(): void {
   try {
     define(MAIN);
-    run(definitions, pathOf(MAIN), { load, addStyle, unpackText, workerProgram });
+    run(definitions, pathOf(MAIN), { load, addStyle: addChunkStyle, unpackText, workerProgram });
   } catch (error) {
     showFailure(`Lockstep could not start. Lockstep 无法启动。${String(error)}`);
     throw error;

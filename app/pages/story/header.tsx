@@ -5,11 +5,13 @@ import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
 import { loadStoryLang } from "./language.ts";
+import { LESSON_MESSAGES } from "./messages.ts";
 
 export function StoryHeader() {
   const player = useReplayPlayback();
   const [dialog, setDialog] = useState<ReactNode>(null);
   const messages = useMessages(HEADER_MESSAGES);
+  const lesson = useMessages(LESSON_MESSAGES);
   const open = async (what: "share" | "embed"): Promise<void> => {
     player.pause();
     const [{ default: ShareDialog }, { openFile }] = await Promise.all([
@@ -20,6 +22,7 @@ export function StoryHeader() {
       <ShareDialog
         what={what}
         onAnnotate={annotate}
+        onPresent={present}
         onOpenFile={(file) => void openFile(file)}
         onClose={() => setDialog(null)}
       />,
@@ -28,14 +31,22 @@ export function StoryHeader() {
   const fail = (error: unknown): void => player.reportError(error);
   const annotate = (): void =>
     void import("../handoff/annotate.ts").then(({ annotateStory }) => annotateStory(player)).catch(fail);
+  const present = (): void =>
+    void import("../handoff/present.ts").then(({ presentStory }) => presentStory(player)).catch(fail);
   const menu = (
     <>
       <TakeOver />
       <button type="button" onClick={annotate}>
         {messages.annotate}
       </button>
+      <button type="button" onClick={present}>
+        {lesson.present}
+      </button>
       <button type="button" onClick={() => void open("embed").catch(fail)}>
         {messages.embed}
+      </button>
+      <button type="button" onClick={() => void open("share").catch(fail)}>
+        {lesson.sceneLink}
       </button>
       <hr />
     </>

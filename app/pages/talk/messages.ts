@@ -4,6 +4,7 @@ import { useMessages } from "../../i18n/store.ts";
 const EN = {
   count: (n: number, of: number) => `${n} of ${of}`,
   authored: "Caption not written by Lockstep",
+  authoredStory: "Story not written by Lockstep",
   credit: "Made with Lockstep",
   off: "Off script. Press PageDown to return.",
   blocked: "Allow pop-ups here, then press n again.",
@@ -27,6 +28,28 @@ const EN = {
     ["f", "full screen"],
     ["Home", "from the start"],
   ],
+  controls: {
+    label: "Talk",
+    previous: "Previous",
+    next: "Next",
+    notes: "Notes",
+    fullScreen: "Full screen",
+    keys: "Keys",
+    exit: "Exit",
+    close: "Close",
+  },
+  allKeys: [
+    ["PageDown, →, ↓, Space", "Play the next scene"],
+    ["PageUp, ←, ↑", "Go to the previous scene"],
+    ["Shift →, Shift ←", "Step by one change"],
+    ["1 … 9, Home, End", "Go to a scene, to the start or to the end"],
+    ["L", "Crash the leader, which leaves the script"],
+    ["B", "Toggle a black screen"],
+    ["F", "Toggle full screen"],
+    ["N", "Open the speaker window"],
+    ["?", "Show these keys"],
+  ],
+  escape: { leaves: "Return to the script, or else exit the talk", returns: "Return to the script" },
   choose: "Choose the stories for your talk",
   chooseHow: "Tick them in the order of your talk. This file contains them all and works offline.",
   begin: "Begin",
@@ -36,6 +59,7 @@ const EN = {
 const ZH: typeof EN = {
   count: (n, of) => `${n} / ${of}`,
   authored: "字幕并非 Lockstep 撰写",
+  authoredStory: "场景并非 Lockstep 撰写",
   credit: "使用 Lockstep 制作",
   off: "已偏离脚本，按 PageDown 返回。",
   blocked: "请允许弹出窗口，再按一次 n。",
@@ -59,6 +83,28 @@ const ZH: typeof EN = {
     ["f", "全屏"],
     ["Home", "从头开始"],
   ],
+  controls: {
+    label: "演示",
+    previous: "上一步",
+    next: "下一步",
+    notes: "备注",
+    fullScreen: "全屏",
+    keys: "快捷键",
+    exit: "退出",
+    close: "关闭",
+  },
+  allKeys: [
+    ["PageDown、→、↓、空格", "播放下一步"],
+    ["PageUp、←、↑", "回到上一步"],
+    ["Shift →、Shift ←", "前进或后退一个变化"],
+    ["1 … 9、Home、End", "跳到某一步、开头或结尾"],
+    ["L", "让领导者宕机（会偏离脚本）"],
+    ["B", "切换黑屏"],
+    ["F", "切换全屏"],
+    ["N", "打开演讲者窗口"],
+    ["?", "显示这些快捷键"],
+  ],
+  escape: { leaves: "回到脚本；未偏离脚本时退出演示", returns: "回到脚本" },
   choose: "要讲哪些场景？",
   chooseHow: "按演讲顺序勾选。全部场景都在这一个文件里，无需联网。",
   begin: "开始",
@@ -67,4 +113,6 @@ const ZH: typeof EN = {
 
 export const TALK_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export const useTalkStrings = (): typeof EN => useMessages(TALK_MESSAGES);
+export type TalkStrings = typeof EN;
+
+export const useTalkStrings = (): TalkStrings => useMessages(TALK_MESSAGES);

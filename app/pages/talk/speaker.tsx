@@ -10,6 +10,7 @@ import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import type { StoryStrings } from "../../views/stage/words/strings.ts";
 import { PREDICTION_MESSAGES } from "../../views/story/prediction-messages.ts";
+import { AudienceFrame } from "./audience-frame.tsx";
 import { useTalkStrings } from "./messages.ts";
 import { type Preview, previewOf } from "./preview.ts";
 import { Slide } from "./slide.tsx";
@@ -45,9 +46,9 @@ export function SpeakerWindow({ talk, into, minutes }: Props) {
       </main>
       <aside>
         <h2>{black ? talkStrings.isBlack : talkStrings.audienceView}</h2>
-        <div className={css["audienceView"]} inert aria-hidden>
-          <div>{black ? null : <Slide key={presentation.story.id} presentation={presentation} />}</div>
-        </div>
+        <AudienceFrame title={talkStrings.audienceView}>
+          {black ? null : <Slide key={presentation.story.id} presentation={presentation} />}
+        </AudienceFrame>
         {coming ? <NextQuestion ask={coming} /> : <NextStop next={next} />}
       </aside>
       <footer>

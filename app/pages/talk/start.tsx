@@ -13,6 +13,8 @@ import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
 import { Chooser } from "./chooser.tsx";
+import { TalkControls } from "./controls.tsx";
+import { type Leave, usualExit } from "./leave.ts";
 import { useTalkStrings } from "./messages.ts";
 import css from "./slide.module.css";
 import { Slide } from "./slide.tsx";
@@ -23,13 +25,13 @@ import { Talk } from "./talk.ts";
 /**
  * @param stories the stories to present. Default: those that the URL names.
  * @param lang the language, unless the URL names one
- * @param leave returns to the page that the talk was started from
+ * @param leave ends the talk
  */
 export async function startTalk(
   root: HTMLElement,
   stories?: readonly StoryBundle[],
   lang?: string,
-  leave?: () => void,
+  leave: Leave | undefined = usualExit(),
 ): Promise<void> {
   const html = document.documentElement;
   const given = parseParams(location.hash, location.search);
@@ -47,6 +49,7 @@ export async function startTalk(
   await talk.begin(given.get("stop"));
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));
+  addEventListener("click", (event) => talk.click(event));
   renderRoot(root, <AudienceView talk={talk} minutes={Number(given.get("minutes"))} />);
 }
 
@@ -64,6 +67,7 @@ function AudienceView({ talk, minutes }: { readonly talk: Talk; readonly minutes
   return (
     <>
       <Slide key={presentation.story.id} presentation={presentation} notice={notes === "blocked" ? blocked : null} />
+      <TalkControls talk={talk} />
       {black ? <div className={css["black"]} data-black /> : null}
       {notes === null || notes === "blocked" ? null : <SpeakerWindow talk={talk} into={notes} minutes={minutes} />}
     </>

@@ -1,10 +1,9 @@
 /** What the story page offers for a user's own story, which is not part of the course. */
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { sharedRecording } from "../../playback/link.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { ApproximateNotice } from "../../views/story/approximate-notice.tsx";
-import { goTo } from "../handoff/source.ts";
+import { presentStory } from "../handoff/present.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -21,12 +20,11 @@ const MESSAGES = defineMessages({
 
 export function PresentOffer() {
   const [messages, player] = [useMessages(MESSAGES), useReplayPlayback()];
-  const present = async (): Promise<void> => await goTo("present", await sharedRecording(player, { asStory: true }));
   return (
     <button
       type="button"
       title={messages.slides}
-      onClick={() => void present().catch((error: unknown) => player.reportError(error))}
+      onClick={() => void presentStory(player).catch((error: unknown) => player.reportError(error))}
     >
       {messages.present}
     </button>
@@ -34,13 +32,12 @@ export function PresentOffer() {
 }
 
 export function Byline() {
-  const [{ authored }, { title, captions = [] } = {}] = [
-    useMessages(MESSAGES),
-    useReplayPlayback().info().bundle?.own?.story,
-  ];
+  const { authored } = useMessages(MESSAGES);
+  const { own, isSelfHosted } = useReplayPlayback().info().bundle ?? {};
+  const { title, captions = [] } = own?.story ?? {};
   return (
     <>
-      {title || captions.length > 0 ? authored : null} <ApproximateNotice />
+      {!isSelfHosted && (title || captions.length > 0) ? authored : null} <ApproximateNotice />
     </>
   );
 }

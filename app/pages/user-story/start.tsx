@@ -3,6 +3,7 @@ import { createStore } from "zustand/vanilla";
 import { withTimes } from "../../../engine/annotate.ts";
 import { SECOND } from "../../../engine/index.ts";
 import type { LinkResult, SharedRun } from "../../shared/link/link.ts";
+import { isWrittenHere } from "../../shared/link/saved-drafts.ts";
 import { currentTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
@@ -53,6 +54,7 @@ export async function startOwn(
     return (await import("../annotate/start.tsx")).startEditor(root, run.value, bundle.value);
   // The URLs of two `lockstep open` commands on one port differ only in their fragments.
   if (servedToken() === undefined) removeEventListener("hashchange", reload);
-  if (queryParam("present") !== null) await (await import("../talk/start.tsx")).startTalk(root, [bundle.value]);
-  else await startStory(root, bundle.value, { byline: <Byline />, offer: <PresentOffer /> });
+  const story = { ...bundle.value, isSelfHosted: isWrittenHere(run.value.spec, run.value.story) };
+  if (queryParam("present") !== null) await (await import("../talk/start.tsx")).startTalk(root, [story]);
+  else await startStory(root, story, { byline: <Byline />, offer: <PresentOffer /> });
 }

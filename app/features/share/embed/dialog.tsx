@@ -1,17 +1,17 @@
 /** The Embed dialog: the choices and the steps on one side, a live preview on the other. */
-import { createElement, type ReactNode, useId, useState } from "react";
-import "../../../sdk/element.ts";
+import { type ReactNode, useId, useState } from "react";
 import { useMessages } from "../../../i18n/store.ts";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { TextField } from "../../../shared/ui/field.tsx";
 import { useAsync } from "../../../shared/ui/use-async.ts";
 import { Choice } from "./choice.tsx";
 import css from "./dialog.module.css";
+import { type Gif, GIF_HOSTS, type GifHost, GifSteps } from "./gif-steps.tsx";
 import { parseFolder, rememberedFolder, rememberFolder, thisSite, usualFolder } from "./hosting.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 import { attributesOf, type Opening, type OwnFile } from "./opening.ts";
-import { type Gif, ReadmeSteps } from "./readme-steps.tsx";
-import { isSlide, KINDS, type SnippetKind } from "./snippets.ts";
+import { Preview } from "./preview.tsx";
+import { KINDS, type SnippetKind, URL_ONLY } from "./snippets.ts";
 import { Steps } from "./steps.tsx";
 
 interface Props {
@@ -22,19 +22,20 @@ interface Props {
   readonly footer?: ReactNode;
   /** Absent if the subject cannot be saved as an animation. */
   readonly gif?: Gif;
+  /** The editor in this browser wrote the story, so its preview needs no label. */
+  readonly isDraft?: boolean;
   readonly onClose: () => void;
 }
 
-/** This is no kind of snippet, because it needs neither a kit nor a preview. */
-const README = "GitHub README";
+const FORMATS = [...KINDS, ...GIF_HOSTS];
 
 const noFile = async (): Promise<null> => null;
 
-export function EmbedDialog({ openings, children, footer, gif, onClose }: Props) {
+export function EmbedDialog({ openings, children, footer, gif, isDraft = false, onClose }: Props) {
   const messages = useMessages(EMBED_MESSAGES);
   const [openingId, setOpeningId] = useState(openings[0]?.id);
   const [kind, setKind] = useState<SnippetKind>("HTML");
-  const [isReadme, setReadme] = useState(false);
+  const [gifHost, setGifHost] = useState<GifHost>();
   const [prefersFile, setPrefersFile] = useState<boolean>();
   const [typed, setTyped] = useState(rememberedFolder);
   const folderText = typed ?? usualFolder(kind);
@@ -47,6 +48,8 @@ export function EmbedDialog({ openings, children, footer, gif, onClose }: Props)
   const isTooLarge = problem === "too-large";
   const usesFile = makeFile !== undefined && (isTooLarge || (prefersFile ?? folder !== thisSite()));
   const file = useAsync<OwnFile | null>(usesFile ? makeFile : noFile);
+  const showsDraft = isDraft && makeFile !== undefined;
+  const previewed = showsDraft && !(file instanceof Error) ? file : null;
   const choices = (
     <>
       {openings.length > 1 && (
@@ -69,17 +72,17 @@ export function EmbedDialog({ openings, children, footer, gif, onClose }: Props)
   const format = (
     <Choice
       label={messages.written}
-      among={[...KINDS, README]}
-      chosen={isReadme ? KINDS.length : KINDS.indexOf(kind)}
+      among={FORMATS}
+      chosen={FORMATS.indexOf(gifHost ?? kind)}
       choose={(index) => {
-        setReadme(index === KINDS.length);
+        setGifHost(GIF_HOSTS[index - KINDS.length]);
         setKind(KINDS[index] ?? kind);
       }}
     />
   );
   const steps = (
     <>
-      <FolderField text={folderText} onChange={setTyped} />
+      <FolderField kind={kind} text={folderText} onChange={setTyped} />
       {children}
       {file instanceof Error && <p role="alert">{file.message}</p>}
       {folder !== null && file !== undefined && !(file instanceof Error) && (
@@ -93,6 +96,7 @@ export function EmbedDialog({ openings, children, footer, gif, onClose }: Props)
           choose={(index) => setPrefersFile(index === 1)}
         />
       )}
+      {showsDraft && !usesFile && <p>{messages.labelled}</p>}
     </>
   );
   return (
@@ -100,17 +104,23 @@ export function EmbedDialog({ openings, children, footer, gif, onClose }: Props)
       <div className={css["sides"]}>
         <div className={css["decisions"]}>
           {format}
-          {isReadme ? null : choices}
-          {isReadme ? <ReadmeSteps title={openings[0]?.title ?? ""} gif={gif} /> : steps}
+          {gifHost ? null : choices}
+          {gifHost ? <GifSteps host={gifHost} title={openings[0]?.title ?? ""} gif={gif} /> : steps}
           {footer}
         </div>
-        {isReadme ? null : <Preview {...{ kind, title, named, problem }} />}
+        {gifHost ? null : <Preview {...{ kind, title, named, problem }} file={previewed} />}
       </div>
     </Dialog>
   );
 }
 
-function FolderField({ text, onChange }: { readonly text: string; readonly onChange: (text: string) => void }) {
+interface FolderProps {
+  readonly kind: SnippetKind;
+  readonly text: string;
+  readonly onChange: (text: string) => void;
+}
+
+function FolderField({ kind, text, onChange }: FolderProps) {
   const messages = useMessages(EMBED_MESSAGES);
   const list = useId();
   const change = (typed: string): void => {
@@ -121,7 +131,7 @@ function FolderField({ text, onChange }: { readonly text: string; readonly onCha
     <>
       <TextField
         label={messages.folder}
-        what={messages.folderHint}
+        what={(kind === URL_ONLY ? messages.urlOnly : messages).folderHint}
         problem={parseFolder(text) === null ? messages.badFolder : null}
         value={text}
         list={list}
@@ -129,33 +139,10 @@ function FolderField({ text, onChange }: { readonly text: string; readonly onCha
         onChange={change}
       />
       <datalist id={list}>
-        {[...new Set(KINDS.map(usualFolder)), thisSite()].map((url) => (
+        {[...new Set([...KINDS.map(usualFolder), thisSite()])].map((url) => (
           <option key={url}>{url}</option>
         ))}
       </datalist>
     </>
-  );
-}
-
-interface PreviewProps extends Pick<Opening, "title" | "named" | "problem"> {
-  readonly kind: SnippetKind;
-}
-
-/** The preview loads from this site, because the files are not in their folder yet. */
-function Preview({ kind, title, named, problem }: PreviewProps) {
-  const messages = useMessages(EMBED_MESSAGES);
-  const [width, setWidth] = useState(0);
-  const attributes = { ...(isSlide(kind) && { size: "talk", keys: "own", start: "still" }), ...named };
-  return (
-    <div className={css["result"]} data-phone={width === 1 ? "" : undefined}>
-      <p>{problem === "too-large" ? messages.noPreview : messages.sees}</p>
-      <Choice label={messages.width} among={messages.widths} chosen={width} choose={setWidth} />
-      {named &&
-        createElement(
-          "lockstep-story",
-          { key: JSON.stringify([attributes, width]), site: thisSite(), ...attributes },
-          <img alt={title} />,
-        )}
-    </div>
   );
 }

@@ -1,7 +1,14 @@
 /** Where an embed's files will live, and the command that writes them there. */
 import { controlStoryId } from "../../../../engine/replay.ts";
-import { siteUrl } from "../../../shared/url/site.ts";
-import { type EmbedAttributes, parametersOf, type SnippetKind, SPHINX_FOLDER } from "./snippets.ts";
+import { isLocal, siteUrl } from "../../../shared/url/site.ts";
+import {
+  type EmbedAttributes,
+  parametersOf,
+  type SnippetKind,
+  SPHINX_FOLDER,
+  URL_ONLY,
+  YOUR_SITE,
+} from "./snippets.ts";
 
 const STORAGE_KEY = "lockstep.embed-folder";
 /** The folder that each tool copies unchanged to the root of its site. */
@@ -21,6 +28,8 @@ export const thisSite = (): string => new URL(".", siteUrl("")).href;
 
 /** A folder next to the page works under any prefix, and from disk. A site generator moves pages, so it needs a fixed path. */
 export function usualFolder(kind: SnippetKind): string {
+  // A wiki cannot hold the files, so they need a public site.
+  if (kind === URL_ONLY) return isLocal(thisSite()) ? `${YOUR_SITE}/lockstep/` : thisSite();
   return kind in STATIC_FOLDERS || kind === "Markdown/MDX" ? "/lockstep/" : "lockstep/";
 }
 
@@ -80,7 +89,7 @@ export function siteRootsOf(folder: string): { readonly roots: readonly string[]
 
 /** The folder that `projectPath` is relative to. Only its author knows which folder an unnamed Markdown site copies. */
 export function placeOf(kind: SnippetKind): "project" | "sphinx" | "static" {
-  if (kind === "Markdown/MDX") return "static";
+  if (kind === "Markdown/MDX" || kind === URL_ONLY) return "static";
   return kind.startsWith("Sphinx") ? "sphinx" : "project";
 }
 

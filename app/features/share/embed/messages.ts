@@ -61,6 +61,21 @@ const EN = {
       "Paste this into a code cell, and run it. A Markdown cell drops these tags. JupyterLab finds a kit next to the notebook.",
     iframe: "For hosts that allow no script. Its height is fixed.",
   } as Partial<Record<SnippetKind, string>>,
+  urlOnly: {
+    folderHint: "A wiki cannot hold them. Enter the https URL of a folder on a static host, such as GitHub Pages.",
+    needsUrl: "A wiki needs the folder’s whole URL, which starts with https://.",
+    upload: (url: string) => `Unzip it and upload it, so that ${url} opens without a login.`,
+    url: "URL to paste",
+    paste: (px: number) =>
+      `Paste it into Notion’s /embed block or Confluence’s iFrame macro, and make the frame ${px} px high.`,
+    placeholder: (site: string) => `${site} is a placeholder. Enter your own host above.`,
+  },
+  medium: {
+    why: "Medium embeds only the sites that it has approved, so it needs an image. Save this run as a GIF, and drag the file into your article.",
+    noGif: "Medium embeds only the sites that it has approved. Link to this page instead.",
+  },
+  labelled:
+    "Anybody can write a link, so readers are told that Lockstep did not write its text. A file has no such label.",
   readme: {
     why: "GitHub removes scripts and iframes from a README, so it needs an image. Save this run as a GIF, commit the file next to the README, and paste this line.",
     open: "Save a GIF…",
@@ -132,6 +147,19 @@ const ZH: typeof EN = {
     Jupyter: "请粘贴到代码单元格并运行。Markdown 单元格会丢弃这些标签。套件放在笔记本旁边，JupyterLab 就能找到。",
     iframe: "适用于不允许脚本的站点，高度固定。",
   },
+  urlOnly: {
+    folderHint: "Wiki 无法存放这些文件。请填写静态站点（如 GitHub Pages）上某个文件夹的 https URL。",
+    needsUrl: "Wiki 需要文件夹的完整 URL，以 https:// 开头。",
+    upload: (url) => `解压并上传，使 ${url} 无需登录即可打开。`,
+    url: "要粘贴的 URL",
+    paste: (px) => `粘贴到 Notion 的 /embed 块或 Confluence 的 iFrame 宏中，并把高度设为 ${px} px。`,
+    placeholder: (site) => `${site} 只是占位符，请在上方填写你自己的站点。`,
+  },
+  medium: {
+    why: "Medium 只嵌入它认可的站点，所以只能用图片。请把这次运行保存为 GIF，再把文件拖进文章。",
+    noGif: "Medium 只嵌入它认可的站点。请改为链接到本页。",
+  },
+  labelled: "任何人都能构造链接，所以读者会看到“并非 Lockstep 撰写”的提示。保存在文件里则没有这条提示。",
   readme: {
     why: "GitHub 会移除 README 里的脚本和 iframe，所以只能用图片。请把这次运行保存为 GIF，把文件提交到 README 旁边，再粘贴这一行。",
     open: "保存 GIF…",

@@ -9,6 +9,7 @@ import {
   setupFor,
   type SnippetKind,
   snippetFor,
+  URL_ONLY,
 } from "./snippets.ts";
 
 describe("the folder that the user types", () => {
@@ -61,7 +62,16 @@ it("the author can say which part of the folder is the site's prefix", () => {
   expect(exportCommand("MkDocs", "lease", "/v2/en/sim/", "/")).toMatch(/ lease docs\/v2\/en\/sim\/$/);
 });
 
-describe.each(KINDS)("the %s snippet for exported files", (kind) => {
+it("gives a wiki the player's URL, which is not escaped for HTML", () => {
+  const options = { site: "https://a.example/x/", isExported: true, lang: "en", title: "A" } as const;
+  expect(snippetFor(URL_ONLY, { ...options, named: { story: "lease", at: "scene:3" } })).toBe(
+    "https://a.example/x/player.html#story=lease&at=scene:3",
+  );
+});
+
+const MARKUP_KINDS = KINDS.filter((kind) => kind !== URL_ONLY);
+
+describe.each(MARKUP_KINDS)("the %s snippet for exported files", (kind) => {
   const options = { site: "/x/", isExported: true, lang: "en", title: "</script><b>{{a}}" } as const;
 
   it.each([
@@ -169,7 +179,7 @@ describe("a snippet", () => {
     );
   });
 
-  it.each(KINDS.filter((kind) => kind !== "React"))("for %s loads the file that the steps name", (kind) => {
+  it.each(MARKUP_KINDS.filter((kind) => kind !== "React"))("for %s loads the file that the steps name", (kind) => {
     const setup = setupFor(kind, { site: "/x/" })?.content ?? "";
     expect(setup + snippet(kind, { s: "1.a" })).toContain(`src="/x/${entryFileOf(kind)}`);
   });

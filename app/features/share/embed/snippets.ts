@@ -1,4 +1,6 @@
 /** The embed snippet for each kind of host page. The examples and recipes are generated from it, so their tests cover it. */
+export const URL_ONLY = "Notion, Confluence (URL only)";
+
 export const KINDS = [
   "HTML",
   "Markdown/MDX",
@@ -15,14 +17,18 @@ export const KINDS = [
   "Marp",
   "Slidev",
   "iframe",
+  URL_ONLY,
 ] as const;
 export type SnippetKind = (typeof KINDS)[number];
 
 export const isSlide = (kind: SnippetKind): boolean => kind === "reveal.js" || kind === "Marp" || kind === "Slidev";
 
+/** Whether the host page runs none of Lockstep's scripts, and only frames the player. */
+export const isPlainFrame = (kind: SnippetKind): boolean => kind === "iframe" || kind === URL_ONLY;
+
 /** The first file of the kit that a page loads. React bundles the element, and an iframe needs none. */
 export function entryFileOf(kind: SnippetKind): string {
-  if (kind === "iframe" || kind === "React") return "player.html";
+  if (isPlainFrame(kind) || kind === "React") return "player.html";
   return kind === "reveal.js" ? "lockstep-reveal.js" : "lockstep.js";
 }
 
@@ -110,6 +116,8 @@ export function snippetFor(kind: SnippetKind, embedded: SnippetOptions): string 
       return `${vueScript}\n${vueElement(ON_SLIDE)}`;
     case "iframe":
       return `<iframe src="${entry}#${fragment}" title="${escaped(embedded.title)}" loading="lazy" sandbox="allow-scripts" width="100%" height="${iframeHeight(named)}" frameborder="0"></iframe>`;
+    case URL_ONLY:
+      return `${embedded.site}${entryFileOf(kind)}#${parametersOf(named)}`;
   }
 }
 
@@ -184,7 +192,7 @@ export function setupFor(
   return { action: "append", file: "conf.py", content };
 }
 
-function iframeHeight({ control, challenge, terminal }: EmbedAttributes): number {
+export function iframeHeight({ control, challenge, terminal }: EmbedAttributes): number {
   if (terminal !== undefined) return 700;
   return (control ?? challenge) === undefined ? 600 : 680;
 }
@@ -240,8 +248,8 @@ export function policyFor(
   };
   if (isExported === true) allow("script-src", /^https?:/i.test(site) ? site : YOUR_SITE);
   if (entryFileOf(kind).endsWith(".js")) allow("script-src", site);
-  if (kind !== "iframe") allow("img-src", site);
+  if (!isPlainFrame(kind)) allow("img-src", site);
   allow("frame-src", site);
-  if (kind !== "iframe" && src !== undefined) allow("connect-src", src);
+  if (!isPlainFrame(kind) && src !== undefined) allow("connect-src", src);
   return [...policy].map(([directive, sources]) => [directive, ...sources].join(" ")).join("; ");
 }

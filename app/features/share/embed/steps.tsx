@@ -14,12 +14,15 @@ import type { Opening, OwnFile } from "./opening.ts";
 import {
   type EmbedAttributes,
   entryFileOf,
+  iframeHeight,
+  isPlainFrame,
   isRelative,
   policyFor,
   type Setup,
   setupFor,
   type SnippetKind,
   snippetFor,
+  URL_ONLY,
   YOUR_SITE,
 } from "./snippets.ts";
 
@@ -39,7 +42,8 @@ export function Steps(props: Omit<Embed, "named"> & Pick<Opening, "named">) {
   // An author cannot add a file to this site, so without a kit it goes next to the author's page.
   const named = file === null ? props.named : { src: (isKit ? folder : "") + encodeURIComponent(file.name) };
   if (named === null) return null;
-  if (!isKit && file !== null && kind === "iframe") return <p role="alert">{messages.needsKit}</p>;
+  if (!isKit && file !== null && isPlainFrame(kind)) return <p role="alert">{messages.needsKit}</p>;
+  if (kind === URL_ONLY && !/^https?:/.test(folder)) return <p role="alert">{messages.urlOnly.needsUrl}</p>;
   const policy = policyFor(kind, { site: folder, isExported: isKit, named });
   return (
     <>
@@ -63,9 +67,13 @@ function WithKit(embed: Embed) {
   const command = exportCommand(kind, file?.name ?? sourceOf(named, thisSite()), folder, root);
   const place = messages.places[placeOf(kind)];
   const setup = setupFor(kind, { site: folder, root, isExported: true });
+  const entry = entryFileOf(kind);
+  let unzip = messages.unzipIn(place, projectPath(kind, folder, root) + entry);
+  if (isRelative(folder)) unzip = messages.unzipBeside(folder + entry);
+  if (kind === URL_ONLY) unzip = messages.urlOnly.upload(folder + entry);
   return (
     <>
-      {roots.length > 1 && (
+      {roots.length > 1 && kind !== URL_ONLY && (
         <Choice
           label={messages.root}
           among={roots}
@@ -78,11 +86,7 @@ function WithKit(embed: Embed) {
           {/* Another story needs another kit, so "Saved" must not stay on screen. */}
           <DownloadKit key={file?.name ?? named.story} {...embed} />
         </li>
-        <li>
-          {isRelative(folder)
-            ? messages.unzipBeside(folder + entryFileOf(kind))
-            : messages.unzipIn(place, projectPath(kind, folder, root) + entryFileOf(kind))}
-        </li>
+        <li>{unzip}</li>
         {setup && (
           <li>
             <SetupField {...setup} />
@@ -143,6 +147,14 @@ function Code({ kind, folder, root, title, named }: Embed & { readonly root?: st
   const lang = useLang();
   const messages = EMBED_MESSAGES[lang];
   const snippet = snippetFor(kind, { site: folder, root, isExported: folder !== thisSite(), lang, title, named });
+  if (kind === URL_ONLY)
+    return (
+      <>
+        <CopyField key={snippet} label={messages.urlOnly.url} content={snippet} rows={3} />
+        <p>{messages.urlOnly.paste(iframeHeight(named))}</p>
+        {folder.startsWith(YOUR_SITE) && <p>{messages.urlOnly.placeholder(YOUR_SITE)}</p>}
+      </>
+    );
   return (
     <>
       <CopyField key={snippet} label={messages.line} content={snippet} rows={5} />

@@ -1,9 +1,10 @@
 /** Keeps the latest drafts in `localStorage`. Only their text and times are stored: the run itself is in the URL. */
 import * as v from "valibot";
-import { type TimedAnnotation, withTimes } from "../../../engine/annotate.ts";
-import { AnnotationSchema, misplacedTime } from "../../shared/link/annotation-schema.ts";
-import type { SharedRun } from "../../shared/link/link.ts";
-import { readStored, writeStored } from "../../shared/storage.ts";
+import { type Annotation, type TimedAnnotation, withTimes } from "../../../engine/annotate.ts";
+import type { RunSpec } from "../../../engine/index.ts";
+import { AnnotationSchema, misplacedTime } from "./annotation-schema.ts";
+import type { SharedRun } from "./link.ts";
+import { readStored, writeStored } from "../storage.ts";
 
 const NAME = "lockstep-drafts";
 const DRAFTS_MAX = 20;
@@ -20,9 +21,7 @@ export class SavedDrafts {
 
   constructor(run: SharedRun) {
     const { commands, story: { title, captions } = {} } = run;
-    // A run's spec names its engine only once a newer one exists, and that must not change the key of its draft.
-    const { engine, ...unversioned } = run.spec;
-    const spec = engine === undefined || engine >= FIRST_ENGINE_WITH_DRAFTS ? unversioned : run.spec;
+    const spec = withoutEngine(run.spec);
     this.#run = run;
     this.#key = fingerprint([spec, commands.map(({ at, command }) => [at, command]), title, captions]);
     this.#setup = fingerprint(spec);
@@ -55,6 +54,22 @@ export class SavedDrafts {
     const timed = story && withTimes({ ...this.#run, story });
     return timed && misplacedTime(timed, this.#run.at) === null ? timed : undefined;
   }
+}
+
+/** Whether the editor in this browser has saved exactly this story. Storage decides it, so no URL or file can claim it. */
+export function isWrittenHere(spec: RunSpec, story: Annotation | undefined): boolean {
+  const parsed = v.safeParse(AnnotationSchema, story);
+  if (!parsed.success) return false;
+  // The schema gives both stories' fields the same order.
+  const text = JSON.stringify(parsed.output);
+  const setup = fingerprint(withoutEngine(spec));
+  return read().some((saved) => saved.setup === setup && JSON.stringify(saved.story) === text);
+}
+
+/** A run's spec names its engine only once a newer one exists, and that must not change the key of its draft. */
+function withoutEngine(spec: RunSpec): RunSpec {
+  const { engine, ...unversioned } = spec;
+  return engine === undefined || engine >= FIRST_ENGINE_WITH_DRAFTS ? unversioned : spec;
 }
 
 /** Damaged entries are skipped. */
