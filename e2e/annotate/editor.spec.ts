@@ -58,11 +58,11 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
     `2 ${MARKUP}`,
     "› End",
   ]);
-  await expect(page.getByText("These captions came with the run.")).toBeVisible();
+  await expect(page.getByText("These captions came with the run.")).toHaveCount(0);
   await button(page, /^Present/).click();
   await expect(page.locator("[data-stands=start] h1")).toHaveText(MARKUP);
   await page.keyboard.press("PageDown");
-  await expect(page.locator("[data-stands='1']")).toContainText("Caption not written by Lockstep");
+  await expect(page.locator("[data-stands='1']")).toContainText("Made with Lockstep");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await page.keyboard.press("PageDown");
   await expect(page.locator("[data-stands='2']").getByRole("button", { name: /^n5: crashed/ })).toBeVisible();
