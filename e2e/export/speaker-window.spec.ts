@@ -25,7 +25,7 @@ async function openNotes(page: Page, url: string): Promise<Page> {
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await expect(notes.getByRole("heading", { level: 3 })).toBeInViewport({ ratio: 1 });
   await expect(notes.locator("footer ol")).toBeInViewport({ ratio: 1 });
-  await expect(notes.locator("iframe")).toBeInViewport({ ratio: 1 });
+  await expect(notes.locator("div:has(> iframe)")).toBeInViewport({ ratio: 1 });
   // The small copy is laid out exactly like the slide.
   const slideAndCopy = () =>
     Promise.all([page.locator("main"), notes.frameLocator("iframe").locator("main")].map((it) => it.evaluate(lookOf)));
