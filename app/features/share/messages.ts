@@ -5,7 +5,7 @@ export const MESSAGES = defineMessages({
     heading: "Share",
     close: "Close",
     contents:
-      "The link contains the seed, the settings, every action and the current time. It opens the same run in the sandbox.",
+      "The link below contains the seed, the settings, every action and the current time. It opens the same run in the sandbox.",
     hasSource:
       "Links, embeds and files of this run contain the program’s source code, which anyone who gets them can read.",
     hasPassword: "The code seems to contain a password. Remove it before you share: the simulated servers need none.",
@@ -66,7 +66,7 @@ export const MESSAGES = defineMessages({
   zh: {
     heading: "分享",
     close: "关闭",
-    contents: "链接包含种子、设置、每一个操作以及当前时刻，会在沙盒中打开完全相同的运行。",
+    contents: "下面的链接包含种子、设置、每一个操作以及当前时刻，会在沙盒中打开完全相同的运行。",
     hasSource: "这次运行的链接、嵌入和文件都包含程序的源代码，拿到的人都能读到。",
     hasPassword: "代码中似乎含有密码。请在分享前删除：模拟的服务器不需要密码。",
     otherSource: "分享的代码与编辑器中的不同。你最新的修改还没有运行，所以这里是上一个能运行的程序。",

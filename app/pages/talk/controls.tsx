@@ -19,8 +19,8 @@ function usePointerIsActive(): boolean {
       clearTimeout(timer);
       timer = setTimeout(setActive, SHOWN_MS, false);
     };
-    // A finger does not move before it taps.
-    addEventListener("pointerdown", show, listening);
+    // A finger does not move before it taps. The buttons appear after the tap, which would otherwise land on one.
+    addEventListener("click", show, listening);
     addEventListener("pointermove", show, listening);
     return () => {
       clearTimeout(timer);
