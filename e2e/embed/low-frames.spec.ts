@@ -28,8 +28,8 @@ async function smallestSeen(page: Page): Promise<number> {
   return Math.min(await smallestType(page.locator("main")), scale * (await smallestType(picture)));
 }
 
-async function expectReadable(page: Page, fragment: string, scenes: number): Promise<void> {
-  for (const size of SIZES) {
+async function expectReadable(page: Page, fragment: string, scenes: number, sizes = SIZES): Promise<void> {
+  for (const size of sizes) {
     await page.setViewportSize(size);
     await page.goto("about:blank");
     await page.goto(`/embed.html#${fragment}&start=still&at=scene:1`);
@@ -48,7 +48,13 @@ async function expectReadable(page: Page, fragment: string, scenes: number): Pro
 }
 
 for (const { id, script } of IN_THE_PICTURE)
-  test(`${id} is readable in low frames`, ({ page }) => expectReadable(page, `story=${id}`, script.scenes.length));
+  for (const size of SIZES) {
+    // CI tries every lesson in the smallest frame, and one lesson of each picture in all of them.
+    const isInCi = size === SIZES[0] || ["fair-lock", "log-replication", "watch"].includes(id);
+    test(`${id} is readable in a frame of ${size.width}x${size.height}`, isInCi ? {} : { tag: "@long" }, ({ page }) =>
+      expectReadable(page, `story=${id}`, script.scenes.length, [size]),
+    );
+  }
 
 for (const show of ["stack", "clients"] as const)
   test(`a user's story of the home page that shows ${show} is readable in low frames`, async ({ page }) => {
