@@ -8,39 +8,59 @@ import {
   type Localized,
   type Replay,
   type StoryScript,
+  type TimeSpan,
   withTail,
 } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
 import { type SharedRecording, sharedRecording } from "../../playback/link.ts";
-import type { Playback } from "../../playback/playback.ts";
+import type { Playback, RunView } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { replayAtStop } from "../../playback/replay/stops.ts";
 import { EXTRA_SECONDS_MAX } from "../../shared/link/annotation-schema.ts";
 import { focusOf } from "../../views/stage/stack/folded/rules.ts";
 
-/** A writer may stop right after a fault, so the story continues for this many election timeouts. */
+/** A writer may stop right after a fault, so the story then continues for this many election timeouts. */
 const TIMEOUTS_AFTER_FAULT = 4;
 
+/** The moment on screen is the story's poster and, unless an outcome is still to come, its end. */
 export async function fromSandbox(playback: Playback): Promise<SharedRecording> {
   const run = await sharedRecording(playback, {});
-  const { origin, end } = playback.position();
-  const last = Math.min(run.at + (EXTRA_SECONDS_MAX - 1) * SECOND, Math.max(end, settledAt(run, origin)));
-  const inSeconds = (at: Micros): number => Math.ceil(at / 1_000) / 1_000;
-  const story = { origin: origin / SECOND, end: inSeconds(last - origin) };
+  const { at, origin, end: head } = playback.position();
+  const hasBegun = at > origin;
+  // A user who has gone back to the start has chosen no moment, and gets the whole run.
+  const wanted = Math.max(hasBegun ? at : head, outcomeAt(run, playback.view(), Math.max(origin, at), origin));
+  const last = Math.min(run.at + (EXTRA_SECONDS_MAX - 1) * SECOND, wanted) - origin;
   const { proposed, span } = playback.info();
-  if (proposed === undefined) return { ...run, story };
-  // The proposal may lie too far after a moment that the user has gone back to.
-  const part = proposed.to <= last - origin && {
-    start: inSeconds(proposed.from),
-    ...(proposed.to < span.to && { end: inSeconds(proposed.to) }),
+  const { from, to } = partOf(last, proposed, span);
+  const inSeconds = (time: Micros): number => Math.ceil(time / 1_000) / 1_000;
+  const looked = at - origin;
+  const story: Annotation = {
+    origin: origin / SECOND,
+    start: inSeconds(from),
+    end: inSeconds(to),
+    ...(hasBegun && from <= looked && looked <= to && { poster: inSeconds(looked) }),
+    ...(proposed !== undefined && { show: "stack" }),
   };
-  return { ...run, story: { ...story, ...part, show: "stack" } };
+  return { ...run, story };
 }
 
-function settledAt({ spec, commands }: RunRecording, origin: Micros): Micros {
+/** The time by which the latest action has had its effect. Without an action, the start of the run counts as one. */
+function outcomeAt({ spec, commands }: RunRecording, view: RunView, now: Micros, origin: Micros): Micros {
   const { tick, electionTicks } = timingOf(spec.config);
-  return Math.max(origin, commands.at(-1)?.at ?? 0) + TIMEOUTS_AFTER_FAULT * electionTicks * tick;
+  const timeout = electionTicks * tick;
+  const actedAt = Math.max(origin, commands.findLast(({ at }) => at <= now)?.at ?? 0);
+  const isDamaged = view.violation !== null || (view.lock?.believes.length ?? 0) > 1;
+  const isSettled = view.leader.id !== null && now >= actedAt + timeout;
+  return isDamaged || isSettled ? now : actedAt + TIMEOUTS_AFTER_FAULT * timeout;
+}
+
+/** The part of a long run that becomes the story. It ends at `last` or earlier. */
+function partOf(last: Micros, proposed: TimeSpan | undefined, whole: TimeSpan): TimeSpan {
+  if (proposed === undefined) return { from: 0, to: last };
+  // The user has gone back to a moment before the proposal, so only its length is kept.
+  if (last <= proposed.from) return { from: Math.max(0, last - (proposed.to - proposed.from)), to: last };
+  return { from: proposed.from, to: proposed.to < whole.to ? Math.min(last, proposed.to) : last };
 }
 
 /** A built-in story's scenes become the writer's captions, in one language. Only the chapter on screen is taken. */
