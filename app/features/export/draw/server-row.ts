@@ -18,6 +18,8 @@ export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): 
     return tag(
       "g",
       { "data-member": id },
+      // The crown and the term reach over the edge, so the ring lies under them.
+      drawHighlight(style, moment, id, cell, 10, 3),
       rect(cell, 10, fill, stroke(edge, 1.4, dashes)),
       text(owner === undefined ? id : `${id} · ${owner}`, x, cell.y + 15, {
         ...type,
@@ -28,7 +30,6 @@ export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): 
       text(role, x, cell.y + 31, { ...type, size: 11, fill: ink }),
       drawCrown(style, member, { x: cell.x + 5, y: cell.y + 2 }),
       drawTerm(style, member, { x: cell.x + cell.width - 8, y: cell.y + 2 }),
-      drawHighlight(style, moment, id, cell, 10, 3),
     );
   });
 }

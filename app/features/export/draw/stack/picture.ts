@@ -1,6 +1,6 @@
 /** Draws the whole stack for an exported image, from the page's own scene. */
 import { languageOf } from "../../../../i18n/language.ts";
-import { rect, type Shapes, stroke, tag } from "../../../../shared/draw/svg.ts";
+import { type Shapes, tag } from "../../../../shared/draw/svg.ts";
 import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
 import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
 import { storeOf } from "../../../../views/stage/stack/etcd/member-store.ts";
@@ -9,7 +9,7 @@ import { stepsFace, wordedSteps } from "../../../../views/stage/stack/picture/fa
 import { tokenFaces } from "../../../../views/stage/stack/picture/faces/token.ts";
 import type { Room } from "../../../../views/stage/stack/picture/layout.ts";
 import type { Scene } from "../../../../views/stage/stack/picture/scene.ts";
-import { highlightBox, type ReplayedScene, type ReplayMoment } from "../../../../views/stage/stack/replayed-scene.ts";
+import { highlightRing, type ReplayedScene, type ReplayMoment } from "../../../../views/stage/stack/replayed-scene.ts";
 import type { Head } from "../../../../views/stage/stack/shown-head.ts";
 import { stillList, stillScreen } from "../../../../views/stage/stack/terminals/still.ts";
 import { replayedScene } from "../../../../views/stage/systems.ts";
@@ -50,32 +50,29 @@ export function drawStack(
   const { scene } = replayed;
   // A story has its caption there.
   const head = moment.scene === undefined ? (moment.head ?? stackHead(replayed)) : null;
-  const pointed = highlightBox(scene, highlight);
-  const outline = pointed && {
-    x: pointed.x - 5,
-    y: pointed.y - 5,
-    width: pointed.width + 10,
-    height: pointed.height + 10,
-  };
   const shapes = tag(
     "g",
     { transform: `translate(${inside.x} ${inside.y}) scale(${scale.toFixed(4)}) translate(0 ${top})` },
     head && drawSteps(style, scene, head.steps),
-    paintFaces(style, stillFaces(replayed, moment.playing)),
-    outline && rect(outline, 16, "none", { ...stroke(style.accent, 3), "data-highlighted": highlight }),
+    paintFaces(style, stillFaces(replayed, moment.playing, highlight)),
   );
   return { shapes, head };
 }
 
 /** All that an image shows of a scene, from the bottom to the top. */
-export function stillFaces({ scene, incident }: ReplayedScene, isMoving = false): readonly unknown[] {
+export function stillFaces(
+  { scene, incident }: ReplayedScene,
+  isMoving = false,
+  highlight?: string,
+): readonly unknown[] {
   const { numbers, ...layers } = scene.faces;
   const terminals = "console" in scene && [
     scene.console,
     scene.console.terminals.map((face) => stillScreen(scene, face, (line) => wordedLine(line, scene.language.lang))),
     stillList(scene, keyCount(storeOf(scene.view, scene.model.store.member).etcd)),
   ];
-  return [layers, terminals, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene, isMoving)];
+  const ring = highlightRing(scene, highlight);
+  return [layers, terminals, ring, numbers, incident ? incidentFace(scene, incident) : tokenFaces(scene, isMoving)];
 }
 
 function drawSteps(style: DrawStyle, { chain, layout, ruler }: Scene, steps: Head["steps"]): Shapes {
