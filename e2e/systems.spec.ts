@@ -149,7 +149,7 @@ for (const [program, words, others] of [
     expect(requested.filter((url) => others.test(url))).toEqual([]);
   });
 
-test("ZooKeeper's suggested captions name no term, and one about the counter opens in the story", async ({ page }) => {
+test("ZooKeeper's suggested captions name no term, and open in the story", async ({ page }) => {
   test.slow();
   await page.goto("/");
   await pickLock(page, "ZooKeeper lock");
@@ -158,8 +158,7 @@ test("ZooKeeper's suggested captions name no term, and one about the counter ope
   await button(page, "Crash the leader").click();
   await expect(headline(page)).toContainText("C holds the lock", SLOW);
   await chooseInMenu(page, "Annotate");
-  await addSuggested(page, /n[23] becomes the leader/, "Another takes over.");
-  await addSuggested(page, /A reads 0/, "The work begins.");
+  await addSuggested(page, /n[23] is the new leader/, "Another takes over.");
   await expect(page.locator("main")).not.toContainText(/term \d|votes/);
   await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   await page.goto(await page.locator("input[readonly]").inputValue());

@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { expect, test } from "../harness.ts";
@@ -7,6 +8,7 @@ import { CORPUS } from "../links/corpus.ts";
 import { addSuggested, button, download, marksOf, setTime } from "./editor.ts";
 import { chooseInMenu } from "../header.ts";
 import { openScenes } from "../lesson.ts";
+import { pickLock } from "../lock-picker.ts";
 
 const fragmentOf = (name: string): string =>
   /#.*/.exec(CORPUS.find((link) => link.name === name)?.address ?? "")?.[0] ?? "";
@@ -24,7 +26,7 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
 }) => {
   await page.goto(`/?annotate${fragmentOf("e8-raft-own")}`);
   await page.getByLabel("Your title").fill(MARKUP);
-  await addSuggested(page, /The leader, n5, crashes/, MARKUP);
+  await addSuggested(page, /No leader/, MARKUP);
   await expect(page.getByLabel("Highlight")).toHaveValue("n5");
   await page.getByLabel("Speaker note").fill("Wait for questions.");
   await page.getByRole("slider", { name: "Playback position" }).fill("100");
@@ -67,6 +69,28 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await page.keyboard.press("PageDown");
   await expect(page.locator("[data-stands='2']").getByRole("button", { name: /^n5: crashed/ })).toBeVisible();
   await expect(notes.getByText("Wait for questions.")).toBeVisible();
+});
+
+test("a first draft of Redis's two holders ends on them, and its offline file opens on them", async ({ page }, {
+  outputDir,
+}) => {
+  await page.goto("/");
+  await pickLock(page, "SET NX PX");
+  await expect(page.locator("[data-headline]")).toContainText("A holds the lock");
+  await button(page, "More controls").click();
+  await button(page, "Crash before the copy").click();
+  await expect(page.locator("[data-headline]")).toContainText("both think", { timeout: 45_000 });
+  await expect(button(page, "Play")).toBeVisible();
+  await chooseInMenu(page, "Annotate");
+  await expect(page.getByLabel("End (s)")).toHaveValue("0.821");
+  await button(page, /^Write a first draft/).click();
+  await button(page, "Use as poster").click();
+  await expect(button(page, "Poster at 0.821 s")).toBeHidden();
+  await button(page, "Undo").click();
+  await expect(button(page, /A and B both think they hold the lock\. Poster/)).toBeVisible();
+  await page.goto(pathToFileURL(await download(page, /^Download as HTML/, outputDir)).href);
+  await expect(page.locator("[aria-live]").getByText("A and B both think they hold the lock.")).toBeVisible();
+  await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(2);
 });
 
 test("a built-in story is a starting point, and its file opens again or names its mistake", async ({ page }, {

@@ -32,8 +32,8 @@ test("a captioned crash has the same layers in images, an offline file and revea
   await expect(page.locator("[data-fault]", { hasText: "Restart n1" })).toBeVisible();
   await chooseInMenu(page, "Annotate");
   await setTime(page, "End (s)", "4");
-  await addSuggested(page, /The leader, n1, crashes/, "We lose the leader.");
-  await addSuggested(page, /leads term 2/, "Another takes over.");
+  await addSuggested(page, /The cluster has no leader/, "We lose the leader.");
+  await addSuggested(page, /is elected for term 2/, "Another takes over.");
   await expectLayers(page);
   const html = await download(page, /^Download as HTML/, folder);
   hosts.file("crash.json", readFileSync(await download(page, /^Save story file/, folder), "utf8"));

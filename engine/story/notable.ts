@@ -16,7 +16,7 @@ export interface NotableEvent {
 }
 
 /** When there are too many events, the first ranks are kept. */
-const RANKS: readonly NotableEvent["rank"][] = ["violation", "fault", "change", "routine"];
+export const RANKS: readonly NotableEvent["rank"][] = ["violation", "fault", "change", "routine"];
 
 /** The events in the span in order of time, at most one per instant. */
 export function notableEvents(

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from "react";
 import { ANNOTATION_LIMITS, type CaptionView, highlightsOf, type TimedAnnotation } from "../../../engine/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
-import { useReplayState } from "../../playback/replay/use.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Select } from "../../shared/ui/select.tsx";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
@@ -12,11 +12,13 @@ import { captionAt, type DraftCaption, withoutCaption } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { GrowingText, TimeField } from "./fields.tsx";
 import { useEditorStrings } from "./messages.ts";
-import { useSuggestions, useTimeText } from "./suggestions.ts";
+import { useFirstDraft, useSuggestions, useTimeText } from "./suggestions.ts";
 
 export function Captions({ related }: { readonly related: TimedAnnotation | undefined }) {
   const [messages, editor, timeText] = [useEditorStrings(), useEditor(), useTimeText()];
   const { draft, past, future, selected, isSaved } = useEditorState((state) => state);
+  const firstDraft = useFirstDraft();
+  const { poster } = useReplayPlayback().story.script;
   const isEmpty = draft.captions.length === 0;
   return (
     <section className={css["captions"]} aria-label={messages.captions}>
@@ -45,6 +47,11 @@ export function Captions({ related }: { readonly related: TimedAnnotation | unde
       </p>
       <div className={css["list"]}>
         {isEmpty ? <p>{messages.none}</p> : null}
+        {isEmpty && firstDraft.length > 0 ? (
+          <Button look="solid" onClick={() => editor.addFirstDraft(firstDraft)}>
+            {messages.firstDraft(firstDraft.length)}
+          </Button>
+        ) : null}
         {isEmpty && related !== undefined ? (
           <Button onClick={() => editor.replace({ ...related, end: Math.max(related.end, draft.end) })}>
             {messages.restore(related.captions?.length ?? 0)}
@@ -53,12 +60,15 @@ export function Captions({ related }: { readonly related: TimedAnnotation | unde
         <ol>
           {draft.captions.map((caption, i) =>
             caption.id === selected ? (
-              <CaptionFields key={caption.id} caption={caption} n={i + 1} />
+              <CaptionFields key={caption.id} caption={caption} n={i + 1} isPoster={caption.at === poster} />
             ) : (
               <li key={caption.id}>
                 <button type="button" className={css["row"]} onClick={() => editor.select(caption.id)}>
                   <SceneNumber n={i + 1} /> <span>{caption.heading || messages.untitled}</span>{" "}
-                  <small>{timeText(caption.at)}</small>
+                  <small>
+                    {caption.at === poster ? <b>{messages.poster} · </b> : null}
+                    {timeText(caption.at)}
+                  </small>
                 </button>
               </li>
             ),
@@ -70,7 +80,13 @@ export function Captions({ related }: { readonly related: TimedAnnotation | unde
   );
 }
 
-function CaptionFields({ caption, n }: { readonly caption: DraftCaption; readonly n: number }) {
+interface FieldsProps {
+  readonly caption: DraftCaption;
+  readonly n: number;
+  readonly isPoster: boolean;
+}
+
+function CaptionFields({ caption, n, isPoster }: FieldsProps) {
   const [messages, editor] = [useEditorStrings(), useEditor()];
   const draft = useEditorState((state) => state.draft);
   const replay = useReplayState((state) => state.replay);
@@ -135,6 +151,17 @@ function CaptionFields({ caption, n }: { readonly caption: DraftCaption; readonl
               onChange={(show) => editor.change(id, changeOfView(replay, caption, show as CaptionView))}
             />
           )}
+        </div>
+        <div className={css["actions"]}>
+          <button
+            type="button"
+            className={css["link"]}
+            aria-disabled={isPoster}
+            title={messages.aboutPoster}
+            onClick={() => isPoster || editor.edit({ ...draft, poster: caption.at })}
+          >
+            {isPoster ? messages.isPoster : messages.makePoster}
+          </button>
           <button type="button" className={css["link"]} onClick={remove}>
             {messages.remove}
           </button>

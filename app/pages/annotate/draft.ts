@@ -40,9 +40,12 @@ export function captionAt({ captions }: Draft, at: number): DraftCaption | undef
 export function withCaption(draft: Draft, caption: DraftCaption): Draft {
   const others = withoutCaption(draft, caption.id);
   const at = Math.min(draft.end, Math.max(draft.start, caption.at));
-  const isMoved = draft.captions.find(({ id }) => id === caption.id)?.at !== at;
+  const before = draft.captions.find(({ id }) => id === caption.id)?.at;
+  const isMoved = before !== at;
   if (isFull(others) || (isMoved && captionAt(others, at) !== undefined)) return draft;
-  return { ...draft, captions: [...others.captions, { ...caption, at }].toSorted((a, b) => a.at - b.at) };
+  const captions = [...others.captions, { ...caption, at }].toSorted((a, b) => a.at - b.at);
+  // The poster follows the caption that has its moment.
+  return { ...draft, captions, ...(before !== undefined && before === draft.poster && { poster: at }) };
 }
 
 export function withoutCaption(draft: Draft, id: number): Draft {

@@ -40,6 +40,29 @@ const scenesOf = ({ state }: Editor) =>
     .map(({ title, stillTime }) => `${title[0]}@${stillTime / SECOND}`);
 
 describe("the editor", () => {
+  it("adds a first draft in one undo step, with the poster on the caption that describes it", async () => {
+    const editor = await open({ story: { poster: 0.7 } });
+    editor.addFirstDraft([...TWO_CAPTIONS.captions, { at: 0.9, heading: "c" }]);
+    expect([scenesOf(editor), editor.state.selected]).toEqual([["a@0.2", "b@0.5", "c@0.9"], 0]);
+    expect(editor.state.playback.story.script.poster).toBe(0.5);
+    editor.undo();
+    expect(editor.state.draft).toMatchObject({ captions: [], poster: 0.7 });
+  });
+
+  it("moves the poster with its caption, and with no other", async () => {
+    const editor = await open({ story: { ...TWO_CAPTIONS, poster: 0.5 } });
+    editor.change(0, { at: 0.3 });
+    expect(editor.state.draft.poster).toBe(0.5);
+    editor.change(1, { at: 0.1 });
+    expect((await editor.recording()).story.poster).toBe(0.1);
+  });
+
+  it("reaches the first caption without slow motion", async () => {
+    const editor = await open({ story: { show: "stack", captions: [{ at: 0.9, heading: "a" }] } });
+    const { timeScale } = editor.state.playback.state;
+    expect(timeScale.find(({ scene }) => scene === 1)?.starts).toBeLessThan(6);
+  });
+
   it("keeps captions in order of time, inside the story and apart from each other", async () => {
     const editor = await open();
     editor.add({ at: 0.5, heading: "b" });

@@ -53,7 +53,7 @@ export class Editor {
     [this.#first, this.#options, this.latest] = [bundle, options, options.latest];
     this.#replay = { span: spanOf(bundle, draft), result: bundle.replay };
     this.#nextId = draft.captions.length;
-    const playback = this.#playbackOf(bundle, draft.captions[0] ? inMicros(draft.captions[0].at) : 0);
+    const playback = this.#playbackOf(bundle, inMicros(draft.captions[0]?.at ?? draft.poster ?? 0));
     const selected = draft.captions[0]?.id ?? null;
     this.store = createStore<EditorState>(() => ({
       draft,
@@ -105,6 +105,15 @@ export class Editor {
     if (this.state.draft.captions.every((other) => other.id !== id))
       this.edit(withCaption(this.state.draft, { ...caption, id }));
     this.select(id);
+  }
+
+  /** Adds a first draft in one undo step. The poster moves back to the caption that describes it. */
+  addFirstDraft(captions: readonly Caption[]): void {
+    let { draft } = this.state;
+    for (const caption of captions) draft = withCaption(draft, { ...caption, id: this.#nextId++ });
+    const { poster = draft.end } = draft;
+    this.edit({ ...draft, poster: draft.captions.findLast(({ at }) => at <= poster)?.at ?? draft.poster });
+    if (draft.captions[0] !== undefined) this.select(draft.captions[0].id);
   }
 
   change(id: number, fields: Partial<Caption>): void {

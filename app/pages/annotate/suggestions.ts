@@ -1,33 +1,51 @@
-import { useMemo } from "react";
-import { type Caption, highlightsOf, notableEvents } from "../../../engine/annotate.ts";
-import { inMicros } from "../../../engine/index.ts";
-import { useReplayState } from "../../playback/replay/use.ts";
+import { type Caption, highlightsOf } from "../../../engine/annotate.ts";
+import { inMicros, SECOND } from "../../../engine/index.ts";
+import type { Replay, TimeSpan } from "../../../engine/replay.ts";
+import type { Language } from "../../i18n/language.ts";
+import { useLanguage } from "../../i18n/use-text.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
-import { captionAt, isFull } from "./draft.ts";
-import { secondsAt, useEditorState } from "./editor.ts";
+import { captionAt, type Draft, isFull } from "./draft.ts";
+import { useEditorState } from "./editor.ts";
+import { firstDraft, mostImportant, type Suggestion, suggestionsIn } from "./headlines.ts";
 
 const SUGGESTIONS_MAX = 12;
 
-/** Captions for the run's most notable events that have none yet. */
-export function useSuggestions(): readonly Caption[] {
-  const strings = useStoryStrings();
+/** Several components ask on every edit, and a replay has only one span. */
+const cache = new WeakMap<Replay, { readonly language: Language; readonly all: readonly Suggestion[] }>();
+
+function cachedSuggestions(replay: Replay, { from, to }: TimeSpan, language: Language): readonly Suggestion[] {
+  const known = cache.get(replay);
+  if (known?.language === language) return known.all;
+  const all = suggestionsIn(replay, { start: from / SECOND, end: to / SECOND }, language);
+  cache.set(replay, { language, all });
+  return all;
+}
+
+function useChosen(choose: (all: readonly Suggestion[], poster: number) => Caption[]): Caption[] {
+  const language = useLanguage();
   const replay = useReplayState((state) => state.replay);
+  const { recorded, endsAt } = useReplayPlayback().story;
   const draft = useEditorState((state) => state.draft);
-  const { start, end } = draft;
-  const events = useMemo(
-    () => notableEvents(replay, { from: inMicros(start), to: inMicros(end) }, SUGGESTIONS_MAX),
-    [replay, start, end],
-  );
+  const all = cachedSuggestions(replay, { from: recorded?.from ?? 0, to: inMicros(endsAt) }, language);
   // A story cannot be opened if a caption points at a part that its view lacks.
   const parts = highlightsOf(replay, draft.show);
-  const captions = events.map(({ at, heading, highlight }) => ({
-    at: Math.min(end, secondsAt(at)),
-    heading: strings.of(heading),
-    highlight: parts.find((part) => part === highlight),
-  }));
-  return isFull(draft)
-    ? []
-    : captions.filter(({ at }, i) => captionAt(draft, at) === undefined && at !== captions[i - 1]?.at);
+  return choose(all, draft.poster ?? draft.end)
+    .filter(({ at }) => isFree(draft, at))
+    .map((caption) => ({ ...caption, highlight: parts.find((part) => part === caption.highlight) }));
+}
+
+/** The replay lags behind a new start or end. */
+const isFree = (draft: Draft, at: number): boolean =>
+  !isFull(draft) && draft.start <= at && at <= draft.end && captionAt(draft, at) === undefined;
+
+/** Captions for the run's most important moments that have none yet. */
+export function useSuggestions(): readonly Caption[] {
+  return useChosen((all, poster) => mostImportant(all, poster, SUGGESTIONS_MAX));
+}
+
+export function useFirstDraft(): readonly Caption[] {
+  return useChosen(firstDraft);
 }
 
 /** Formats times with enough digits to tell the events of this story apart. */

@@ -1,8 +1,8 @@
 /** The editor's timeline. Its axis is simulated time, because the story's own axis changes whenever a caption moves. */
 import { useMemo } from "react";
 import { ANNOTATION_LIMITS } from "../../../engine/annotate.ts";
-import { MS } from "../../../engine/index.ts";
-import { useReplayState } from "../../playback/replay/use.ts";
+import { inMicros, MS } from "../../../engine/index.ts";
+import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { linearAxis, type TimeAxis } from "../../shared/draw/lanes.ts";
 import { ticksApart } from "../../shared/ui/ticks.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
@@ -15,6 +15,7 @@ import { isFull } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { Marks } from "./marks.tsx";
 import { useEditorStrings } from "./messages.ts";
+import { useTimeText } from "./suggestions.ts";
 import css from "./timeline.module.css";
 import { Toolbar } from "./toolbar.tsx";
 
@@ -26,6 +27,9 @@ export function EditorTimeline() {
   const strings = useStoryStrings();
   const messages = useEditorStrings();
   const draft = useEditorState((state) => state.draft);
+  const editor = useEditor();
+  const timeText = useTimeText();
+  const { poster } = useReplayPlayback().story.script;
   const [measure, size] = useSize();
   const replay = useReplayState((state) => state.replay);
   const { from, to } = useReplayState(({ chapter }) => chapter);
@@ -40,6 +44,7 @@ export function EditorTimeline() {
         <div className={css["lanes"]}>
           <LaneRows lanes={lanes} axis={axis} />
           <Playhead axis={axis} />
+          <i className={css["poster"]} style={{ left: `${axis.xOf(inMicros(poster))}%` }} />
         </div>
         <div className={css["ticks"]} aria-hidden>
           {ticksApart(from / MS, to / MS, ((to - from) / MS / width) * TICK_GAP).map((ms) => (
@@ -50,6 +55,9 @@ export function EditorTimeline() {
         </div>
       </div>
       <p className={css["hint"]}>
+        <button type="button" title={messages.aboutPoster} onClick={() => editor.seek(inMicros(poster))}>
+          <span aria-hidden>◆</span> {messages.posterAt(timeText(poster))}
+        </button>
         {isFull(draft) ? messages.full(ANNOTATION_LIMITS.captions) : draft.captions.length > 0 ? messages.drag : null}
       </p>
     </section>

@@ -1,0 +1,122 @@
+/** Finds the moments of a run that deserve a caption, and words them as the live page's headline does. */
+import { ANNOTATION_LIMITS, type Caption, type NotableEvent, notableEvents, RANKS } from "../../../engine/annotate.ts";
+import { inMicros, type Micros } from "../../../engine/index.ts";
+import { instantsOf, type Replay } from "../../../engine/replay.ts";
+import type { Language } from "../../i18n/language.ts";
+import { localize } from "../../i18n/messages.ts";
+import { viewAt } from "../../shared/view/replayed.ts";
+import type { Headline } from "../../views/stage/headline/rule.ts";
+import { stated } from "../../views/stage/headline/stated.ts";
+import { LOCK_MESSAGES } from "../../views/stage/lock/messages.ts";
+import { freshIncident } from "../../views/stage/stack/replayed-scene.ts";
+import { drawnSystemOf } from "../../views/stage/systems.ts";
+import { secondsAt } from "./editor.ts";
+
+export interface Suggestion {
+  readonly caption: Caption;
+  readonly rank: NotableEvent["rank"];
+}
+
+/** In seconds on the story's clock. */
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Each sample builds the picture's model, so a busy run is sampled only at its events. */
+const SAMPLES_MAX = 1_500;
+const FIRST_DRAFT_MAX = 6;
+
+/** In order of time, and at most one per millisecond. */
+export function suggestionsIn(replay: Replay, { start, end }: Span, language: Language): Suggestion[] {
+  const span = { from: inMicros(start) - 1, to: inMicros(end) };
+  const onClock = (at: Micros): number => Math.min(end, Math.max(start, secondsAt(at)));
+  const events = new Map<number, Suggestion>();
+  for (const { at, heading, highlight, rank } of notableEvents(replay, span, SAMPLES_MAX)) {
+    const caption = { at: onClock(at), heading: localize(heading, language.lang), highlight };
+    const rival = events.get(caption.at);
+    if (rival === undefined || byRank({ caption, rank }, rival) <= 0) events.set(caption.at, { caption, rank });
+  }
+  // Without every instant's view, a headline could describe an earlier moment.
+  if (replay.views?.hasHops !== true) return [...events.values()];
+  const changes = [...instantsOf(replay), ...replay.account.events.map(({ at }) => at)];
+  const fine = new Set(changes.filter((at) => span.from < at && at <= span.to).map(onClock));
+  const times = new Set([start, ...events.keys(), ...(fine.size > SAMPLES_MAX ? [] : fine), end]);
+  let before: string | undefined;
+  return [...times]
+    .toSorted((a, b) => a - b)
+    .flatMap((at) => {
+      const headline = headlineAt(replay, inMicros(at), language);
+      const event = events.get(at);
+      // A headline that only counts, such as the votes that are missing, is suggested once.
+      const wording = headline.title.replaceAll(/\b\d+\b/g, "");
+      const isNews = wording !== before;
+      before = wording;
+      const suggestion = isNews ? suggestionOf(at, headline, event, language) : null;
+      // The headline does not mention every fault, such as the crash of a follower.
+      return suggestion ?? (event?.rank === "fault" ? event : []);
+    });
+}
+
+function headlineAt(replay: Replay, at: Micros, language: Language): Headline {
+  const view = viewAt(replay, at);
+  const { stack, headline } = drawnSystemOf(view);
+  const incident = freshIncident(view, language)?.write ?? null;
+  return headline(view, language, { chain: incident === null ? stack(view, language).chain : null, incident });
+}
+
+/** Null if the headline is too long for a heading. */
+function suggestionOf(
+  at: number,
+  headline: Headline,
+  event: Suggestion | undefined,
+  { lang }: Language,
+): Suggestion | null {
+  const { topic } = headline;
+  const { title, detail } = stated({ ...headline, isRunOn: false }, lang);
+  if (title.length > ANNOTATION_LIMITS.heading) return null;
+  const isFault = event?.rank === "fault";
+  const isAlarm = topic === "alarm" || topic === "saved";
+  // A headline states the effect of a fault, so the text names the fault.
+  const text = [isFault && event.caption.heading, detail].filter(Boolean).join(LOCK_MESSAGES[lang].space);
+  return {
+    caption: {
+      at,
+      heading: title,
+      text: text.length > ANNOTATION_LIMITS.text ? undefined : text,
+      highlight: event?.caption.highlight ?? (isAlarm ? "lock" : undefined),
+    },
+    rank: isFault ? "fault" : isAlarm ? "violation" : topic === "lock" ? "routine" : "change",
+  };
+}
+
+const byRank = (a: Suggestion, b: Suggestion): number => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank);
+
+const inOrder = (chosen: Iterable<Suggestion>): Caption[] =>
+  Array.from(chosen, ({ caption }) => caption).toSorted((a, b) => a.at - b.at);
+
+/** The decisive suggestions, most important first. Without a fault, any moment may be the point. */
+function decisive(all: readonly Suggestion[], poster: number): Suggestion[] {
+  const fault = all.findIndex(({ rank }) => rank === "fault");
+  const after = fault < 0 ? all : all.slice(fault).filter(({ rank }) => rank !== "routine");
+  const outline = [
+    all.findLast(({ caption }) => caption.at <= poster),
+    after.find(({ rank }) => rank === "violation"),
+    all[fault],
+    after.findLast(({ rank }) => rank === "change"),
+    after.findLast(({ rank }) => rank === "fault"),
+    all[fault - 1],
+  ];
+  return [...new Set([...outline.flatMap((one) => one ?? []), ...after.toSorted(byRank)])];
+}
+
+export function mostImportant(all: readonly Suggestion[], poster: number, limit: number): Caption[] {
+  return inOrder([...new Set([...decisive(all, poster), ...all.toSorted(byRank)])].slice(0, limit));
+}
+
+/** The state before the first fault, the faults, their consequences and the outcome. No heading is repeated. */
+export function firstDraft(all: readonly Suggestion[], poster: number): Caption[] {
+  const ranked = decisive(all, poster);
+  const headings = ranked.map(({ caption }) => caption.heading);
+  return inOrder(ranked.filter(({ caption }, i) => headings.indexOf(caption.heading) === i).slice(0, FIRST_DRAFT_MAX));
+}
