@@ -26,7 +26,7 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
 }) => {
   await page.goto(`/?annotate${fragmentOf("e8-raft-own")}`);
   await page.getByLabel("Your title").fill(MARKUP);
-  await addSuggested(page, /No leader/, MARKUP);
+  await addSuggested(page, /No leader.* at (?!0\.0+ s)/, MARKUP);
   await expect(page.getByLabel("Highlight")).toHaveValue("n5");
   await page.getByLabel("Speaker note").fill("Wait for questions.");
   await page.getByRole("slider", { name: "Playback position" }).fill("100");
@@ -76,6 +76,7 @@ test("a first draft of Redis's two holders ends on them, and its offline file op
 }) => {
   await page.goto("/");
   await pickLock(page, "SET NX PX");
+  await expect(page.getByText("That short wait is our choice")).toBeVisible();
   await expect(page.locator("[data-headline]")).toContainText("A holds the lock");
   await button(page, "More controls").click();
   await button(page, "Crash before the copy").click();
