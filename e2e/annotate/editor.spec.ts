@@ -74,6 +74,8 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
 test("a first draft of Redis's two holders ends on them, and its offline file opens on them", async ({ page }, {
   outputDir,
 }) => {
+  // With reduced motion, the run would not start by itself.
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto("/");
   await pickLock(page, "SET NX PX");
   await expect(page.getByText("That short wait is our choice")).toBeVisible();
