@@ -1,6 +1,7 @@
 /** Engine entry point for turning a recorded run into a story. It includes no simulator code. */
 export * from "./story/annotation.ts";
 export { fromFirstFault } from "./story/first-fault.ts";
+export * from "./story/labels.ts";
 export { notableEvents } from "./story/notable.ts";
 export { ownStory } from "./story/own-story.ts";
 export { type CodePosition, codePositionAt } from "./story/code-position.ts";

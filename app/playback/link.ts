@@ -61,6 +61,7 @@ function blankStory(playback: Playback): Annotation {
   const isPart = proposed !== undefined && proposed.to - proposed.from < span.to && proposed.from < at - origin;
   return {
     origin: origin / SECOND,
+    ...(bundle?.own?.story.labels && { labels: bundle.own.story.labels }),
     ...(isStack && { show: "stack" }),
     ...(isPart && { start: proposed.from / SECOND, end: Math.min(proposed.to, at - origin) / SECOND }),
   };

@@ -28,6 +28,49 @@ const captioned = (...fields: object[]): Annotation => ({
   captions: fields.map((own, i) => ({ at: i / 100, heading: "", ...own })),
 });
 
+describe("a story's labels", () => {
+  const lock = storyNamed("fair-lock")!.spec;
+  /** The text is parsed, because a literal's `__proto__` is not a key. */
+  async function openFile(labels: string) {
+    const { bundle } = await open({ spec: lock });
+    const run = { ...(await wholeRecording(bundle!, computeInPage)), story: { labels: JSON.parse(labels) } };
+    const link = await encodeLink(run);
+    return link.ok ? await openOwnStory(link.value, computeInPage) : link;
+  }
+
+  it("travel in a link", async () => {
+    const labels = { n2: "etcd-2", A: "<b>&", file: "invoice no." };
+    const staging = { labels };
+    expect(await openFile(JSON.stringify(labels))).toMatchObject({ value: { story: { script: { staging } } } });
+  });
+
+  it.each([
+    ['{ "n1": "thirteen long" }', "n1", "length ≤ 12"],
+    ['{ "n1": "Oslo", "A": " oslo" }', "A", "≠ story.labels.n1"],
+    ['{ "n1": "N2" }', "n1", "≠ n2"],
+    ['{ "n1": "a\\nb" }', "n1", "printable text"],
+    ['{ "n1": "a\\u202Eb" }', "n1", "printable text"],
+    ['{ "n1": 1 }', "n1", "string"],
+    ['{ "n9": "Oslo" }', "n9", "n1 | n2 | n3 | A | B | C | file"],
+    ['{ "__proto__": "Oslo" }', "__proto__", "n1 | n2 | … | A | B | … | file"],
+  ])("%s are refused", async (labels, part, expected) => {
+    expect(await openFile(labels)).toEqual({
+      ok: false,
+      problem: { why: "not-valid", path: `story.labels.${part}`, expected },
+    });
+  });
+
+  it("are those of the typed logs by default, apart from any that a file could not have", async () => {
+    const { bundle } = await open({ view: { labels: ["Oslo", "", "Oslo", "Pune"] } });
+    expect(bundle?.own?.story.labels).toEqual({ n1: "Oslo" });
+    expect(bundle?.story.script.staging).toMatchObject({ isPaper: true, labels: { n1: "Oslo" } });
+  });
+
+  it("are not added to a story that has none", async () => {
+    expect((await open({})).bundle?.own?.story).not.toHaveProperty("labels");
+  });
+});
+
 describe("a story", () => {
   it.each([
     ["raft", { start: 0.1 }, "at", "> 0"],

@@ -1,5 +1,15 @@
 /** Makes a playable story from a link, a run file or a playback. Loaded on demand. */
-import { highlightsOf, ownStory, pictureViews, recordedPlot, withTimes } from "../../engine/annotate.ts";
+import {
+  expectedLabel,
+  highlightsOf,
+  labelledParts,
+  labelProblem,
+  ownStory,
+  pictureViews,
+  recordedPlot,
+  withTimes,
+  withValidLabels,
+} from "../../engine/annotate.ts";
 import { FILE_LIMITS, type Micros, type RunRecording } from "../../engine/index.ts";
 import { plotOf } from "../../engine/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
@@ -47,11 +57,19 @@ export async function bundleOfRun(
       if (highlight !== undefined && !allowed.includes(highlight))
         return refuse({ why: "not-valid", path: `story.captions.${i}.highlight`, expected: allowed.join(" | ") });
     }
-    const own = { story, branches: { name: run.name, futures: run.futures } };
+    const parts = labelledParts(replay);
+    for (const [part, label] of Object.entries(given.story?.labels ?? {})) {
+      const problem = labelProblem(part, label, {}, parts);
+      const expected = parts.includes(part) ? problem && expectedLabel(problem) : parts.join(" | ");
+      if (expected !== null) return refuse({ why: "not-valid", path: `story.labels.${part}`, expected });
+    }
+    // The labels of typed logs have fewer rules, and must not keep their run from opening.
+    const labelled = withValidLabels(story, replay);
+    const own = { story: labelled, branches: { name: run.name, futures: run.futures } };
     return {
       ok: true,
       value: {
-        story: ownStory(plot, story, replay, "view" in given ? given.view.labels : undefined),
+        story: ownStory(plot, labelled, replay, "view" in given && given.view.labels !== undefined),
         replay,
         own,
         ...(isApproximate && { isApproximate }),

@@ -3,13 +3,15 @@ import { nearestId, isEqual, type Recorded, type RunSpec, SECOND } from "../../.
 import { ALL_STORIES, declarationOf } from "../../../engine/lock-labs.ts";
 import { plotOf, type Story } from "../../../engine/replay.ts";
 import type { LoadedStory } from "../store/run-state.ts";
+import { exerciseLabels } from "../../shared/link/labels.ts";
 
 export function storyNamed(id: string | undefined): Story | undefined {
   return ALL_STORIES.find((story) => story.id === id);
 }
 
 export function loadStory(story: Story, branch?: string): LoadedStory {
-  const { title, staging: { paperNames: labels } = {} } = story.script ?? {};
+  const { title, staging } = story.script ?? {};
+  const labels = exerciseLabels(staging);
   return { plot: plotOf(story, branch), branchNames: Object.keys(story.branches), title, ...(labels && { labels }) };
 }
 

@@ -1,3 +1,5 @@
+import type { PartLabels, Staging } from "../../../engine/replay.ts";
+
 /** The names that an exercise gives its members, such as "(a)", in the members' order. An empty one stands for none. */
 export type Labels = readonly string[];
 
@@ -9,3 +11,16 @@ export function labelOf(labels: Labels | undefined, member: string): string {
   // A label that repeats the name adds nothing.
   return label.toLowerCase() === member ? "" : label;
 }
+
+/** A story's labels for its members, in the members' order. */
+export function memberLabels(labels: PartLabels = {}): Labels {
+  const numbers = Object.keys(labels).map((name) => Number(/^n(\d+)$/.exec(name)?.[1] ?? 0));
+  return Array.from({ length: Math.max(0, ...numbers) }, (_, i) => labels[`n${i + 1}`] ?? "");
+}
+
+/** The labels with which a story's run is an exercise on the Raft page. Undefined for any other story. */
+export const exerciseLabels = (staging: Staging | undefined): Labels | undefined =>
+  staging?.isPaper && memberLabels(staging.labels);
+
+/** Appends a label to an accessible name. */
+export const withLabelText = (name: string, label: string | undefined): string => (label ? `${name}, ${label}` : name);

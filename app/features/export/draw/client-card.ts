@@ -19,7 +19,9 @@ export interface CardDrawing extends CardFrame {
   /** Whether that is so. */
   readonly verdict: string;
   /** The client's title, which stands beside its name. */
-  readonly label: string;
+  readonly title: string;
+  /** An author's label, which takes the title's place. */
+  readonly label: string | undefined;
   readonly fault: string | null;
 }
 
@@ -52,7 +54,7 @@ export function drawCardFrame(style: DrawStyle, card: CardFrame, box: Rect): Sha
 
 /** The name and the facts stand above the belief. */
 function drawCard(style: DrawStyle, card: CardDrawing, box: Rect): Shapes {
-  const { says, verdict, label, fault } = card;
+  const { says, verdict, title, label = title, fault } = card;
   const badge = { x: box.x + INSET, y: box.y + INSET - 3, width: 36, height: 36 };
   const middle = centreOf(badge).y;
   const factsX = badge.x + badge.width + 7;
@@ -83,7 +85,8 @@ function drawCard(style: DrawStyle, card: CardDrawing, box: Rect): Shapes {
 /** Where cards are stacked and low, the belief stands beside the name, and the facts are left out. */
 export function drawCardOrRow(style: DrawStyle, card: CardDrawing, box: Rect): Shapes {
   if (box.height >= TALL) return drawCard(style, card, box);
-  const { says, verdict } = card;
+  const { verdict, label } = card;
+  const says = label ? `${label} · ${card.says}` : card.says;
   const side = Math.min(32, box.height - 8);
   const { y } = centreOf(box);
   const type = { bold: true, room: box.width - 62, size: Math.min(21, box.height * 0.38) };

@@ -1,4 +1,5 @@
 /** Outlines the part of the stage that a caption points at. */
+import type { PartLabels } from "../../../../engine/replay.ts";
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
@@ -6,6 +7,7 @@ import type { DrawStyle } from "./style.ts";
 export interface StageFrame extends ReplayFrame {
   /** One of `highlightsOf(replay)`. */
   readonly highlight: string | undefined;
+  readonly labels?: PartLabels | undefined;
 }
 
 /** Draws nothing unless `name` is the frame's highlight. */

@@ -14,7 +14,6 @@ import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
 import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";
 import { stringsFor } from "../../../views/stage/words/prizes.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
-import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import { type CardDrawing, drawCardFrame, drawCardOrRow } from "./client-card.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { drawServerRow } from "./server-row.ts";
@@ -37,9 +36,9 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect): S
   // A narrow image has room for two facts, so the servers are there only if a caption points at one of them.
   const hasServers = isWide || replay.servers.some(({ id }) => id === highlight);
   const facts = factsOf(style, moment).slice(0, hasServers && !isWide ? 1 : 2);
-  const serversWidth = hasServers
-    ? Math.min(box.width * 0.55, replay.servers.length * (replay.servers.length > 5 ? 50 : 74))
-    : 0;
+  const isLabelled = replay.servers.some(({ id }) => moment.labels?.[id]);
+  const serverWidth = isLabelled ? 130 : replay.servers.length > 5 ? 50 : 74;
+  const serversWidth = hasServers ? Math.min(box.width * 0.55, replay.servers.length * serverWidth) : 0;
   const gap = isWide ? 14 : 6;
   const strip = {
     ...box,
@@ -69,13 +68,14 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect): S
   ];
 }
 
-function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, at }: ReplayFrame): CardDrawing {
+function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, at, labels }: StageFrame): CardDrawing {
   const { id, liveness } = program;
   const [says, verdict] = cardText(strings, program, replay, at);
   const isCutOff = holdsAt({ is: "unreachable", who: id }, replay, at);
   return {
     name: clientName(id),
-    label: strings.program(clientName(id)),
+    title: strings.program(clientName(id)),
+    label: labels?.[clientName(id)],
     fault: liveness === "paused" ? strings.roles.paused : isCutOff ? strings.split : null,
     says,
     verdict,
@@ -89,7 +89,10 @@ function drawTile(style: DrawStyle, card: CardDrawing, isDone: boolean, box: Rec
   const type = { size: 14, bold: !isDone, fill: isDone ? style.mark : style.ink, room: box.width - 4 };
   return [
     drawCardFrame(style, card, box),
-    text(card.name, box.x + box.width / 2, box.y + box.height / 2, { ...type, anchor: "middle" }),
+    text(card.label ? `${card.name} ${card.label}` : card.name, box.x + box.width / 2, box.y + box.height / 2, {
+      ...type,
+      anchor: "middle",
+    }),
   ];
 }
 
@@ -101,7 +104,7 @@ interface Fact {
   readonly isAnomaly?: boolean;
 }
 
-function factsOf(style: DrawStyle, { replay, at, highlight }: StageFrame): Fact[] {
+function factsOf(style: DrawStyle, { replay, at, highlight, labels }: StageFrame): Fact[] {
   const strings = stringsFor(style.strings, replay);
   const holders = holderNames(strings, replay, at);
   const facts: Fact[] = [
@@ -129,14 +132,17 @@ function factsOf(style: DrawStyle, { replay, at, highlight }: StageFrame): Fact[
       : "";
   if (replay.account.reads !== undefined) {
     const { value = 0, expected = 0 } = last?.count ?? {};
-    const name = [strings.counter.file, value === expected ? [] : strings.shouldBe(String(expected))]
+    const name = [
+      labels?.["file"] ?? strings.counter.file,
+      value === expected ? [] : strings.shouldBe(String(expected)),
+    ]
       .flat()
       .join(" · ");
     facts.push({ part: "file", name, is: String(value), isAnomaly: value !== expected });
   } else if (hasFile(replay))
     facts.push({
       part: "file",
-      name: strings.file + remark,
+      name: (labels?.["file"] ?? strings.file) + remark,
       is: last ? update(last) : strings.empty,
       isAnomaly: lost !== undefined,
     });

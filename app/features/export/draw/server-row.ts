@@ -11,6 +11,7 @@ import { text } from "./text.ts";
 export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
   return serversOf(style, moment).map((member, i, { length }) => {
     const { id, look, role, owner } = member;
+    const label = moment.labels?.[id];
     const cell = cellOf(box, i, length, 1, 6);
     const { edge, fill, ink, dashes } = memberColors(style, look);
     const x = cell.x + cell.width / 2;
@@ -19,13 +20,14 @@ export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): 
       "g",
       { "data-member": id },
       rect(cell, 10, fill, stroke(edge, 1.4, dashes)),
-      text(owner === undefined ? id : `${id} · ${owner}`, x, cell.y + 15, {
+      text(owner === undefined ? id : `${id} · ${owner}`, x, cell.y + (label ? 11 : 15), {
         ...type,
         size: 14,
         fill: ink,
         bold: true,
       }),
-      text(role, x, cell.y + 31, { ...type, size: 11, fill: ink }),
+      label && text(label, x, cell.y + 25, { ...type, size: 12, fill: ink, bold: true }),
+      text(role, x, cell.y + (label ? 37 : 31), { ...type, size: label ? 10 : 11, fill: ink }),
       drawCrown(style, member, { x: cell.x + 5, y: cell.y + 2 }),
       drawTerm(style, member, { x: cell.x + cell.width - 8, y: cell.y + 2 }),
       drawHighlight(style, moment, id, cell, 10, 3),

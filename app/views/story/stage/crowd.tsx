@@ -12,6 +12,7 @@ import css from "./crowd.module.css";
 import { fileAt } from "./file-state.ts";
 import { isEverHighlighted } from "./highlight.ts";
 import { useHighlight } from "./use-highlight.ts";
+import { useLabels } from "./use-labels.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -34,12 +35,18 @@ export function Crowd() {
   const messages = useMessages(MESSAGES);
   const { replay, at, timeScale, playbackTime, chapter } = useReplayFrame();
   const highlighted = useHighlight();
+  const labels = useLabels();
   const tiles = replay.programs.map(({ id, samples, notifiedAt }) => {
     const sample = valueAt(samples, at);
     const wokenAt = notifiedAt.findLast((one) => one <= at);
     const count = wakeUpsAt(replay, at, id);
     const isLit = wokenAt !== undefined && playbackTime - playbackTimeAt(timeScale, wokenAt) < LIT_SECONDS;
-    const description = [...cardText(strings, { ...sample, id }, replay, at), strings.lab.woken(count)].join(" ");
+    const label = labels[clientName(id)];
+    const description = [
+      ...(label ? [`${label}:`] : []),
+      ...cardText(strings, { ...sample, id }, replay, at),
+      strings.lab.woken(count),
+    ].join(" ");
     return { id, state: tileStateOf(sample, isLit), description, count, highlighted: highlighted(clientName(id)) };
   });
   const { last } = fileAt(replay, at);
@@ -56,7 +63,8 @@ export function Crowd() {
         <small>{messages.legend}</small>
         {isEverHighlighted(chapter.scenes, "file") ? (
           <small data-highlighted={highlighted("file")}>
-            {strings.file}: <strong>{last ? strings.update(clientName(last.client)) : strings.empty}</strong>
+            {labels["file"] ?? strings.file}:{" "}
+            <strong>{last ? strings.update(clientName(last.client)) : strings.empty}</strong>
           </small>
         ) : null}
       </p>

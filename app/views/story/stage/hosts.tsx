@@ -2,6 +2,7 @@ import { clientName, isDown, type SessionView } from "../../../../engine/index.t
 import { holdsAt, hostsAt } from "../../../../engine/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { withLabelText } from "../../../shared/link/labels.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import { Crown } from "../../stage/cluster/member.tsx";
@@ -9,6 +10,7 @@ import { clickLabel, clickOn } from "../../stage/faults.ts";
 import css from "./hosts.module.css";
 import sessionCss from "./sessions.module.css";
 import { useHighlight } from "./use-highlight.ts";
+import { useLabels } from "./use-labels.ts";
 
 /** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
 export function Hosts() {
@@ -16,6 +18,7 @@ export function Hosts() {
   const player = useReplayPlayback();
   const { replay, at } = useReplayFrame();
   const highlighted = useHighlight();
+  const labels = useLabels();
   const sessions = hostsAt(replay, at)[0]?.sessions;
   return (
     <div className={css["hosts"]}>
@@ -35,7 +38,7 @@ export function Hosts() {
             data-stand={runs ? role : "down"}
             data-highlighted={highlighted(id)}
             data-link={from && (isCut ? "cut" : "whole")}
-            aria-label={`${id}: ${description.filter(Boolean).join(", ")}`}
+            aria-label={`${withLabelText(id, labels[id])}: ${description.filter(Boolean).join(", ")}`}
             title={clickLabel(host, strings.lang)}
             onClick={() => void player.dispatch(clickOn(host).command)}
           >
@@ -47,6 +50,7 @@ export function Hosts() {
               hidden={runs && owner === undefined}
             />
             {role === "alone" ? null : <span> {displayState}</span>}
+            {labels[id] && <small>{labels[id]}</small>}
           </button>
         );
       })}

@@ -10,6 +10,7 @@ import { fileAt } from "./file-state.ts";
 import fileCss from "./programs.module.css";
 import css from "./stage.module.css";
 import { useHighlight } from "./use-highlight.ts";
+import { useLabels } from "./use-labels.ts";
 
 const SIGNS = {
   lead: "M3 24V2h15l-4 5.5 4 5.5H3",
@@ -46,6 +47,7 @@ export function SharedFile() {
   const { replay, at } = useReplayFrame();
   const strings = stringsFor(useStoryStrings(), replay);
   const highlighted = useHighlight();
+  const label = useLabels()["file"];
   const file = fileAt(replay, at);
   return (
     <File
@@ -53,7 +55,7 @@ export function SharedFile() {
       isFenced={valueAt(replay.fenced, at)}
       minToken={file.last?.token ?? null}
       highlighted={highlighted("file")}
-      strings={strings}
+      strings={label ? { ...strings, file: label } : strings}
       className={fileCss["file"]}
     />
   );

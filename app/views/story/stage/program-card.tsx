@@ -12,6 +12,7 @@ import {
   valueAt,
 } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { withLabelText } from "../../../shared/link/labels.ts";
 import { ClientCard } from "../../stage/lock/client-card.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import { cardAt } from "./card-text.ts";
@@ -19,6 +20,7 @@ import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
 import { useHighlight } from "./use-highlight.ts";
+import { useLabels } from "./use-labels.ts";
 
 interface Props {
   readonly program: ProgramReplay;
@@ -31,6 +33,7 @@ export function ProgramCard({ program, side }: Props) {
   const highlighted = useHighlight();
   const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
+  const label = useLabels()[name];
   const card = cardAt(strings, { ...sample, id: program.id }, replay, at);
   const token = valueAt(replay.fenced, at)
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
@@ -44,13 +47,18 @@ export function ProgramCard({ program, side }: Props) {
       <Wire program={program} />
       <ClientCard
         card={card}
-        label={strings.program(name)}
+        label={withLabelText(strings.program(name), label)}
         highlighted={highlighted(name)}
         badge={name}
         className={css["card"]}
         level={{ style: { "--level": leaseFraction(sample, at) } }}
         position={<ProgramLines program={program} />}
       >
+        {label && (
+          <small className={css["label"]} data-label aria-hidden>
+            {label}
+          </small>
+        )}
         {token === null ? null : <b className={css["token"]}>{strings.token(token)}</b>}
         {version === undefined ? null : <b className={css["token"]}>{strings.lab.version(version)}</b>}
       </ClientCard>

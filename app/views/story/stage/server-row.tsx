@@ -1,18 +1,21 @@
 /** The servers in a small row, each with its crown, its term and its vote. A click crashes or restarts one. */
 import { reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { withLabelText } from "../../../shared/link/labels.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
 import { clickLabel, clickOn } from "../../stage/faults.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import css from "./server-row.module.css";
 import { serverModel, timerLeft } from "./server-state.ts";
 import { useHighlight } from "./use-highlight.ts";
+import { useLabels } from "./use-labels.ts";
 
 export function ServerRow() {
   const strings = useStoryStrings();
   const moment = useReplayFrame();
   const { replay, at } = moment;
   const servers = serversAt(replay, at);
+  const labels = useLabels();
   const running = servers.filter(({ liveness }) => liveness === "running");
   /** The row has no links, so a server says when a cut leaves it on the smaller side. */
   const remarkOn = (server: ServerSnapshot): string => {
@@ -28,6 +31,11 @@ export function ServerRow() {
         <li key={server.id}>
           <Server server={server} />
           <small>{remarkOn(server)}</small>
+          {labels[server.id] && (
+            <b data-label aria-hidden>
+              {labels[server.id]}
+            </b>
+          )}
         </li>
       ))}
     </ul>
@@ -41,10 +49,12 @@ export function Server({ server }: { readonly server: ServerSnapshot }) {
   const { at, pending } = moment;
   const highlighted = useHighlight();
   const { id } = server;
+  const label = useLabels()[id];
+  const member = serverModel(server, moment, strings);
   return (
     <MemberButton
       small
-      member={serverModel(server, moment, strings)}
+      member={{ ...member, label: withLabelText(member.label, label) }}
       timer={timerLeft(server, moment)}
       data-highlighted={highlighted(id)}
       title={clickLabel(server, strings.lang)}

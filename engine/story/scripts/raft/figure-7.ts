@@ -64,7 +64,11 @@ export const FIGURE_7: ScriptedStory = {
     topic: ["Figure 7 of the Raft paper: log inconsistencies", "Raft 论文图 7：日志不一致"],
     poster: 0.01,
     speed: 0.004,
-    staging: { paperNames: ["", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"], indexes: ["commit", "match", "next"] },
+    staging: {
+      isPaper: true,
+      labels: { n2: "(a)", n3: "(b)", n4: "(c)", n5: "(d)", n6: "(e)", n7: "(f)" },
+      indexes: ["commit", "match", "next"],
+    },
     scenes: [
       {
         when: 0,

@@ -83,7 +83,11 @@ export const FIGURE_8_PAPER: ScriptedStory = {
     topic: ["Figure 8 of the Raft paper, with five servers", "Raft 论文图 8（五台服务器）"],
     poster: 0.5,
     speed: 0.02,
-    staging: { paperNames: ["S1", "S2", "S3", "S4", "S5"], indexes: ["commit", "match"] },
+    staging: {
+      isPaper: true,
+      labels: { n1: "S1", n2: "S2", n3: "S3", n4: "S4", n5: "S5" },
+      indexes: ["commit", "match"],
+    },
     scenes: [
       {
         when: 0.17,

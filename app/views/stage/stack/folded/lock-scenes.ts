@@ -6,6 +6,7 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { hopsOf } from "../hops.ts";
 import { lessonOf } from "../lesson/lesson.ts";
 import { isCramped, lanesLayout, withoutStore } from "../lesson/low-rooms.ts";
+import { withNameTags } from "../name-tags.ts";
 import { type Counts, type Layout, layoutOf, type Room } from "../picture/layout.ts";
 import { protectedResource } from "../picture/resource.ts";
 import { sceneOf } from "../picture/scene.ts";
@@ -66,7 +67,7 @@ export function lockScenes(stack: StackSystem, extend: Extension): SceneMaker {
         "lock",
         "keys",
       ]);
-      return { scene, incident: null };
+      return { scene: withNameTags(scene), incident: null };
     }
     if (canFold(counts) && (isLow || (focus === "clients" && !needsRaft))) {
       const hasResource = protectedResource(view) !== null;
@@ -76,11 +77,11 @@ export function lockScenes(stack: StackSystem, extend: Extension): SceneMaker {
         hasTallKeys: options.additions?.besideKey !== undefined,
       });
       const folded = { ...parts, layout, details, lesson: lessonOf(moment, cause) };
-      return { scene: foldedScene(folded, lab, withWrites(options, view)), incident: null };
+      return { scene: withNameTags(foldedScene(folded, lab, withWrites(options, view))), incident: null };
     }
     const opened = focus === "clients" || staging?.folds ? accordion(room, counts, footers) : undefined;
     const layout = opened ?? layoutOf(room, { ...counts, ...footers });
-    return { scene: sceneOf({ ...parts, layout }, lab, options, shown?.hides), incident };
+    return { scene: withNameTags(sceneOf({ ...parts, layout }, lab, options, shown?.hides)), incident };
   };
 }
 

@@ -7,6 +7,7 @@ import { glyphAt, type Mark, plate, squareAt } from "../picture/marks.ts";
 import { PICTURE_MESSAGES } from "../picture/messages.ts";
 import { badge, column, type Piece, place, placeIn, row } from "../picture/pieces.ts";
 import type { SceneContent } from "../picture/scene-content.ts";
+import type { Wordings } from "../picture/text-fit.ts";
 import { notePiece, say, typeOf } from "./lettering.ts";
 import { FOLDED_WORDS } from "./messages.ts";
 import { writePath } from "./routes.ts";
@@ -14,6 +15,8 @@ import { writePath } from "./routes.ts";
 /** The sizes below belong to a resource of one of these two shapes. */
 const USUAL = { tall: { width: 290, height: 130 }, band: { width: 460, height: 46 } };
 const SIZES = { title: 17, value: 27, news: 19, gate: 16 };
+/** In less room, a label would be cut down to its ellipsis. */
+const LABEL_ROOM_MIN = 36;
 
 /** The holder's own writes go on after a refusal, which must still be seen for a moment. */
 const refusalIn = ({ writes }: ResourceView): ResourceWrite | undefined =>
@@ -71,10 +74,12 @@ function textsOf(scene: SceneContent, resource: ResourceView, fate: Note | null,
   const messages = FOLDED_WORDS[scene.language.lang];
   const { counter, writer, fenced, greatest } = resource;
   const names = counter ? messages.counter : PICTURE_MESSAGES[scene.language.lang].file;
+  const label = scene.labels?.["file"];
+  const titlesIn = (room: number): Wordings => (label ? (room < LABEL_ROOM_MIN ? [] : [label]) : [...names, ""]);
   const value = counter ? [String(counter.value)] : writer ? messages.update(clientName(writer)) : messages.empty;
   const gateType = typeOf(SIZES.gate * scale, 700);
   return {
-    title: (room) => say(scene, [...names, ""], typeOf(SIZES.title * scale), "ink-2", room),
+    title: (room) => say(scene, titlesIn(room), typeOf(SIZES.title * scale), "ink-2", room),
     value: (room) => say(scene, value, typeOf(SIZES.value * scale, 700), counter || writer ? "ink" : "ink-3", room),
     news: (room) => fate && notePiece(scene, fate, SIZES.news * scale, room),
     gate(room) {

@@ -1,5 +1,6 @@
 import { present, terminalsOf } from "../../../../../engine/index.ts";
 import { etcdStack } from "../etcd/stack.ts";
+import { withNameTags } from "../name-tags.ts";
 import { layoutOf } from "../picture/layout.ts";
 import { HIDDEN, withRaft } from "../picture/scene.ts";
 import { raftContent } from "../picture/scene-content.ts";
@@ -39,7 +40,7 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
   if (isLow && isAboutLogs) {
     const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts) }, withoutStore(cause.options));
-    return { scene: withRaft(lanes, { clients: null, store: null }, []), incident };
+    return { scene: withNameTags(withRaft(lanes, { clients: null, store: null }, [])), incident };
   }
   const latest = terminalsOf(store).find(({ id }) => id === last);
   const layout = isLow
@@ -56,7 +57,10 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const watch = [...store.watches.values()].find(({ state }) => state !== "cancelled");
   const recent = hasTable && watch && layout.cards.length === 1 ? [watch.client] : byLastCommand(store);
   const whole = terminalSceneOf({ ...parts, layout }, store, { ...options, recent });
-  const scene = isLow ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } } : whole;
+  const solids = [...whole.places.values(), ...layout.keys, layout.heads.store];
+  const scene = isLow
+    ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } }
+    : withNameTags(whole, solids);
   const table = hasTable ? revisionTable(lesson, scene) : isChallenge && challengeTable(lesson, scene);
   return { scene: table ? { ...scene, table } : scene, incident };
 };

@@ -27,13 +27,14 @@ export interface ResourceContent {
   readonly writer: Wordings;
 }
 
-export function resourceContent(resource: ResourceView, lang: Lang): ResourceContent {
+export function resourceContent(resource: ResourceView, lang: Lang, label?: string): ResourceContent {
   const messages = PICTURE_MESSAGES[lang];
   const { counter, lostUpdates, refused, writer } = resource;
   // A counter loses updates, and a file takes stale writes.
   const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(lostUpdates);
+  const usual = counter ? messages.counter(counter.value) : messages.file;
   return {
-    name: counter ? messages.counter(counter.value) : messages.file,
+    name: label ? [counter ? `${label}: ${counter.value}` : label] : usual,
     news: lostUpdates > 0 ? damage : refused > 0 ? messages.refused(refused) : null,
     isDamaged: lostUpdates > 0,
     writer: writer && !counter ? messages.lastWriter(clientName(writer)) : [],

@@ -101,10 +101,11 @@ export function asRing(content: SceneContent, layout: RegisterLayout, raft: Raft
   return { ...placed, signs: { marks: [...slowLinksFace(content, placed).marks, ...raft.signs.marks] } };
 }
 
-export function withLabel(member: MemberContent, label: string): MemberContent {
+/** @param whole the label before it was cut short, for the accessible name */
+export function withLabel(member: MemberContent, label: string, whole = label): MemberContent {
   if (label === "") return member;
   const { wordings = [], tone = "plain" } = member.note ?? {};
-  return { ...member, label: `${member.label}, ${label}`, note: { wordings: labelled(label, wordings, tone), tone } };
+  return { ...member, label: `${member.label}, ${whole}`, note: { wordings: labelled(label, wordings, tone), tone } };
 }
 
 /** A given entry has no value but its term, so that stands in the value's place. A small cell has only the number. */

@@ -1,4 +1,5 @@
 /** Raft's own picture at one moment of a replay. */
+import { exerciseLabels } from "../../../../shared/link/labels.ts";
 import { replayedCause, type SceneMaker } from "../replayed-scene.ts";
 import { registerLayout } from "./layout.ts";
 import { outlineOf } from "./lesson/outline.ts";
@@ -10,7 +11,7 @@ import { registerStack } from "./stack.ts";
 export const registerScenes: SceneMaker<RegisterScene> = (moment, room, language, ruler) => {
   if (moment.scene !== undefined) return lessonScenes(moment, room, language, ruler);
   const { view, model, options } = replayedCause(registerStack, moment, language);
-  const labels = moment.staging?.paperNames;
+  const labels = exerciseLabels(moment.staging);
   const counts = { ...registerCounts(view, ruler, labels), entries: outlineOf(moment.replay).entries };
   const layout = registerLayout(room, { ...counts, isExercise: labels !== undefined });
   return { scene: registerSceneOf({ view, model, layout, language, ruler }, options, labels), incident: null };

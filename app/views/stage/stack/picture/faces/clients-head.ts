@@ -1,4 +1,5 @@
 /** Shares the row above the cards among the heading, a live run's menu of locks, and what the lock protects. */
+import type { PartLabels } from "../../../../../../engine/replay.ts";
 import type { Hop } from "../../hops.ts";
 import type { Box } from "../geometry.ts";
 import { blend, type Figure } from "../marks.ts";
@@ -21,6 +22,7 @@ export interface ClientsHead {
 interface Options {
   readonly hasControls?: boolean;
   readonly lockName?: string;
+  readonly labels?: PartLabels | undefined;
   readonly hops: readonly Hop[];
 }
 
@@ -40,7 +42,8 @@ export function clientsHead(moment: Moment, options: Options, showsFencing: bool
   const resource = protectedResource(view);
   if (resource === null) return { heading, lockMenu, remark: null, chip: null };
 
-  const { name: names, news, fencing, writer, isDamaged } = resourceContent(resource, language.lang);
+  const label = options.labels?.["file"];
+  const { name: names, news, fencing, writer, isDamaged } = resourceContent(resource, language.lang, label);
   const room = rest.width - Math.min(lockMenu.width, LOCK_WIDTH_MIN) - HEADING_GAP - 2 * CHIP.padding - arrow;
   const stateRoom = room - ruler.roomFor(names.at(-1) ?? "", NAME) - CHIP.gap;
   // A live run's chip is the menu of fencing, so there the fencing comes first.
@@ -48,7 +51,9 @@ export function clientsHead(moment: Moment, options: Options, showsFencing: bool
   const state = news ?? ruler.fit([...(hasFencing ? [fencing] : writer), ""], REMARK, stateRoom);
   const statePiece = words(ruler, news === null ? state : `· ${state}`, REMARK, isDamaged ? "danger-ink" : "ink-2");
   const name = ruler.fit(names, NAME, room - statePiece.width);
-  const piece = badge(row(CHIP.gap, words(ruler, name, NAME, "ink"), statePiece), {
+  // A label has no shorter wording. It is cut in the middle, so the value at its end stays.
+  const cut = label ? { room: room - statePiece.width, isKey: true } : {};
+  const piece = badge(row(CHIP.gap, words(ruler, name, NAME, "ink", cut), statePiece), {
     height: rest.height,
     padding: [CHIP.padding, CHIP.padding + arrow],
     fill: isDamaged ? "danger-wash" : blend("keeping-wash", "80%", "paper"),

@@ -1,12 +1,13 @@
 /** One moment of a lesson on Raft, or of a user's story of the Raft page. */
-import { type Micros, MS, type ProcessId } from "../../../../../../engine/index.ts";
+import { clientName, type Micros, MS, type ProcessId } from "../../../../../../engine/index.ts";
 import { commitsDiffer, type Replay, type Staging } from "../../../../../../engine/replay.ts";
-import { labelOf, type Labels } from "../../../../../shared/link/labels.ts";
+import { labelOf, type Labels, memberLabels, withLabelText } from "../../../../../shared/link/labels.ts";
 import { shorten } from "../../../../../shared/shorten.ts";
 import { cellAt, isTyped } from "../../../../../shared/view/entries.ts";
 import { lacksQuorum } from "../../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../../shared/view/mirror.ts";
 import type { Chain } from "../../chain.ts";
+import { cardTag, clearOfTags } from "../../name-tags.ts";
 import { inkIn } from "../../picture/clearing.ts";
 import type { CellContent, LogContent, MemberContent } from "../../picture/content.ts";
 import { isCut } from "../../picture/faces/link.ts";
@@ -24,6 +25,7 @@ import { withoutCrossings } from "../ring-faces.ts";
 import { asRing, labelWidthOf, type RegisterScene, valueWidthOf, withCallers, withLabel } from "../scene.ts";
 import { registerStack } from "../stack.ts";
 import { VALUE_SHOWN } from "../step-text.ts";
+import { LABEL } from "../row-faces.ts";
 import { callsFace, latestCallers } from "./calls.ts";
 import { comparedForAppends, comparedForVotes, type MarkedEntry, overwrittenSince } from "./comparisons.ts";
 import { type Election, electionIn, electionNote, quorumNote, timeoutNote } from "./election.ts";
@@ -38,10 +40,15 @@ const CARDS_MAX = 3;
 const BREAK_ROOM = 50;
 /** A challenge has no scenes, so its marks of overwritten entries go after this time. */
 const MARK_STAYS: Micros = 200 * MS;
+/** A wider label would leave a phone no room for the logs. */
+const LABEL_WIDTH_MAX = 92;
+
+const shownLabels = ({ labels }: Staging, ruler: Ruler): Labels =>
+  memberLabels(labels).map((label) => ruler.abridge(label, LABEL, LABEL_WIDTH_MAX, true));
 
 export function lessonCounts(replay: Replay, staging: Staging, hasLogs: boolean, ruler: Ruler): LessonCounts {
   const { members, clients, entries, values, changesVoters } = outlineOf(replay);
-  const { paperNames, indexes = [], isChallenge = false } = staging;
+  const { isPaper = false, indexes = [], isChallenge = false } = staging;
   return {
     members,
     // The player of a challenge may write at any moment, and the picture must not move then.
@@ -50,10 +57,10 @@ export function lessonCounts(replay: Replay, staging: Staging, hasLogs: boolean,
     valueWidth: valueWidthOf(isChallenge ? [...values, "x"] : values, ruler),
     // A challenge has the Raft page's own tally under its stage.
     hasTally: !isChallenge,
-    labelWidth: labelWidthOf(paperNames ?? [], ruler),
+    labelWidth: labelWidthOf(shownLabels(staging, ruler), ruler),
     indexes: indexes.filter((name) => name !== "commit").length,
     hasLogs,
-    isPaper: paperNames !== undefined,
+    isPaper,
     hasVoters: changesVoters,
   };
 }
@@ -67,7 +74,7 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
   const counts = lessonCounts(replay, staging, hasLogs, ruler);
   const layout = lessonLayout(room, counts, moment.lowest);
   const parts = { view, model, layout, language, ruler };
-  const labels = staging.paperNames ?? [];
+  const labels = shownLabels(staging, ruler);
   const election = electionIn(view, since);
 
   const chain = hasLogs && options.chain && hasSteps(options.chain, view) ? options.chain : null;
@@ -79,7 +86,7 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
   const content: SceneContent = {
     ...whole,
     members: whole.members.map((member) =>
-      withLabel(inLesson(parts, moment, election, member), labelOf(labels, member.id)),
+      withLabel(inLesson(parts, moment, election, member), labelOf(labels, member.id), staging.labels?.[member.id]),
     ),
     logs: hasLogs ? whole.logs.map((log) => withLessonCells(parts, log, staging)) : [],
     links: shownLinks(whole).map((link) => (hasRealBeats ? { ...link, hasHeartbeats: false } : link)),
@@ -102,8 +109,21 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
     election && tallyFace(parts, election, layout.votes, { labels, hasMajority: !hides.includes("majority") });
   const solids = [...content.places.values(), ...(tally ? [tally.box] : [])];
   const scene = withRaft(content, { clients: null, store: null }, solids, adapt);
-  return { scene: { ...scene, layout, faces: { ...scene.faces, callers, tally } }, incident: null };
+  return { scene: withCallerTags({ ...scene, layout, faces: { ...scene.faces, callers, tally } }), incident: null };
 };
+
+/** The members have their labels in their notes and rows, so only the clients need tags. */
+function withCallerTags(scene: RegisterScene): RegisterScene {
+  const { labels = {}, faces } = scene;
+  if (!faces.callers.some(({ id }) => labels[clientName(id)])) return scene;
+  const taken = [...inkIn([faces.raft, faces.callers, faces.tally]), ...faces.raft.members.map(({ disc }) => disc.box)];
+  const callers = faces.callers.map((face) => {
+    const label = labels[clientName(face.id)];
+    const marks = [...face.marks, ...cardTag(scene, label, face.box, taken)];
+    return { ...face, label: withLabelText(face.label, label), marks };
+  });
+  return clearOfTags({ ...scene, faces: { ...faces, callers } }, taken);
+}
 
 /**
  * The tally tells an election, and the marks in the logs tell a repair, so only a request has steps. They would
@@ -138,7 +158,7 @@ function inLesson(
   const isTimed = timer?.kind === "election" && liveness === "running";
   const usual = member.note?.tone === "danger" || (member.note?.tone === "plain" && !layout.lines) ? member.note : null;
   const note =
-    (election && electionNote(view, election, id, lang, labelOf(staging?.paperNames, id) !== "")) ??
+    (election && electionNote(view, election, id, lang, Boolean(staging?.labels?.[id]))) ??
     (scene?.names?.includes("timeouts") ? timeoutNote(view, id, lang) : null) ??
     usual ??
     quorumNote(view, id, lang);
@@ -155,14 +175,10 @@ function inLesson(
 }
 
 /** The paper's cell has its entry's term. A value that a client has written stands above that, so a caption can name it. */
-function withLessonCells(
-  { view, layout, language, ruler }: Moment,
-  log: LogContent,
-  { paperNames }: Staging,
-): LogContent {
+function withLessonCells({ view, layout, language, ruler }: Moment, log: LogContent, { isPaper }: Staging): LogContent {
   const cells = log.cells.map((cell): CellContent => {
     const entry = cellAt(view.logs.get(log.id), cell.index);
-    if (paperNames === undefined) {
+    if (!isPaper) {
       const [, role] = /^add (learner|voter) \w+$/.exec(entry?.kind === "config" ? entry.label : "") ?? [];
       if (role === "learner" || role === "voter") return { ...cell, verb: RING_WORDS[language.lang].joinsAs[role] };
       const isTooLong = entry?.kind === "no-op" && valueWidthOf([cell.name], ruler) > layout.log.cell.width - 3;
