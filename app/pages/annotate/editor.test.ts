@@ -205,3 +205,11 @@ describe("the editor's replay", () => {
 it("an event's time is rounded up to a millisecond", () => {
   expect([1_000, 1_001, 2 * SECOND].map(secondsAt)).toEqual([0.001, 0.002, 2]);
 });
+
+it("keeps the labels of typed logs through an edit, in the preview and in the shared run", async () => {
+  const editor = await open({ view: { labels: ["Oslo", "Lima", "Pune"] } });
+  editor.add({ at: 0.2, heading: "a" });
+  const labels = { n1: "Oslo", n2: "Lima", n3: "Pune" };
+  expect(editor.state.playback.story.script.staging).toMatchObject({ isPaper: true, labels });
+  expect(await editor.recording()).toMatchObject({ view: { labels: ["Oslo", "Lima", "Pune"] }, story: { labels } });
+});

@@ -2,7 +2,14 @@
 import { createContext, use } from "react";
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { type Caption, needsStack, ownStory, recordedPlot, type TimedAnnotation } from "../../../engine/annotate.ts";
+import {
+  type Caption,
+  needsStack,
+  ownStory,
+  recordedPlot,
+  type TimedAnnotation,
+  withValidLabels,
+} from "../../../engine/annotate.ts";
 import { inMicros, type Micros, present, type RunRecording, SECOND } from "../../../engine/index.ts";
 import type { Replay } from "../../../engine/replay.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
@@ -135,7 +142,8 @@ export class Editor {
     const [{ draft }, replay] = [this.state, await this.#replay.result];
     if (this.#recording?.replay !== replay)
       this.#recording = { replay, result: wholeRecording(this.#bundleOf(draft, replay), this.#options.compute) };
-    return { ...(await this.#recording.result), view: {}, story: annotationOf(draft) };
+    const { view } = this.state.playback.info();
+    return { ...(await this.#recording.result), view, story: withValidLabels(annotationOf(draft), replay) };
   }
 
   #restore(draft: Draft | undefined, past: readonly Draft[], future: readonly Draft[]): void {
@@ -189,9 +197,9 @@ export class Editor {
   }
 
   #bundleOf(draft: Draft, replay: Replay): StoryBundle {
-    const story = annotationOf(draft);
+    const story = withValidLabels(annotationOf(draft), replay);
     return {
-      story: ownStory(this.#plotOf(draft), story, replay),
+      story: ownStory(this.#plotOf(draft), story, replay, this.#first.story.script.staging?.isPaper),
       replay,
       own: { branches: this.#first.own?.branches ?? {}, story },
     };
