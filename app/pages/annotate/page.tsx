@@ -13,6 +13,7 @@ import { Captions } from "./captions.tsx";
 import { useEditor, useEditorState } from "./editor.ts";
 import { GrowingText } from "./fields.tsx";
 import { useEditorStrings } from "./messages.ts";
+import { Names } from "./names.tsx";
 import css from "./page.module.css";
 import { Preview } from "./preview.tsx";
 import { SharePanel } from "./share-panel.tsx";
@@ -40,6 +41,7 @@ export function EditorPage({ related }: { readonly related: TimedAnnotation | un
             value={draft.title ?? ""}
             onChange={(text) => editor.edit({ ...draft, title: text }, "title")}
           />
+          <Names />
           <Preview />
           <EditorTimeline />
           <Captions related={related} />

@@ -1,0 +1,106 @@
+/** The author's labels for the servers, the clients and the resource. */
+import { useState } from "react";
+import { type LabelProblem, labelledParts, labelProblem, PART_LABEL_MAX } from "../../../engine/annotate.ts";
+import { defineMessages } from "../../i18n/messages.ts";
+import { useMessages } from "../../i18n/store.ts";
+import { useReplayState } from "../../playback/replay/use.ts";
+import { TextField } from "../../shared/ui/field.tsx";
+import { useEditor, useEditorState } from "./editor.ts";
+import css from "./names.module.css";
+
+const MESSAGES = defineMessages({
+  en: {
+    names: "Names",
+    help: `A label stands beside the short name, and has up to ${PART_LABEL_MAX} characters.`,
+    resource: "Resource",
+    server: (name: string) => `Server ${name}`,
+    client: (name: string) => `Client ${name}`,
+    tooLong: (length: number) => `Use at most ${PART_LABEL_MAX} characters. This has ${length}.`,
+    unprintable: "Remove the control characters.",
+    repeated: (other: string) => `${other} has this label. Choose another.`,
+    shortName: (other: string) => `This is the short name of another part: ${other}.`,
+  },
+  zh: {
+    names: "名称",
+    help: `标签显示在短名称旁边，最多 ${PART_LABEL_MAX} 个字符。`,
+    resource: "共享资源",
+    server: (name: string) => `服务器 ${name}`,
+    client: (name: string) => `客户端 ${name}`,
+    tooLong: (length: number) => `最多 ${PART_LABEL_MAX} 个字符，现在有 ${length} 个。`,
+    unprintable: "请删除控制字符。",
+    repeated: (other: string) => `这个标签已用于${other}，请换一个。`,
+    shortName: (other: string) => `这是另一个部分的短名称：${other}。`,
+  },
+});
+
+/** What a field shows instead of its label, which is the one that it was typed over. */
+interface Typed {
+  readonly text: string;
+  readonly over: string;
+}
+
+export function Names() {
+  const messages = useMessages(MESSAGES);
+  const editor = useEditor();
+  const labels = useEditorState(({ draft }) => draft.labels) ?? {};
+  const replay = useReplayState((state) => state.replay);
+  const [typed, setTyped] = useState<Readonly<Record<string, Typed>>>({});
+  const parts = labelledParts(replay);
+
+  const titleOf = (part: string): string => {
+    if (part === "file") return messages.resource;
+    return replay.servers.some(({ id }) => id === part) ? messages.server(part) : messages.client(part);
+  };
+  // Undo replaces whatever was typed.
+  const textOf = (part: string): string => {
+    const label = labels[part] ?? "";
+    return typed[part]?.over === label ? typed[part].text : label;
+  };
+  const reasonFor = (problem: LabelProblem, text: string): string => {
+    if ("other" in problem)
+      return problem.is === "repeated" ? messages.repeated(titleOf(problem.other)) : messages.shortName(problem.other);
+    return problem.is === "too-long" ? messages.tooLong(text.length) : messages.unprintable;
+  };
+  const change = (changed: string, value: string): void => {
+    const next: Record<string, string> = { ...labels };
+    const refused: Record<string, Typed> = {};
+    // The change may free a label that another field was refused.
+    for (const part of new Set([changed, ...parts])) {
+      const text = part === changed ? value : textOf(part);
+      const label = text.trim();
+      if (labelProblem(part, label, next, parts) === null) {
+        if (label === "") delete next[part];
+        else next[part] = label;
+      }
+      if (text !== (next[part] ?? "")) refused[part] = { text, over: next[part] ?? "" };
+    }
+    setTyped(refused);
+    if (parts.some((part) => next[part] !== labels[part]))
+      editor.edit({ ...editor.state.draft, labels: next }, `label ${changed}`);
+  };
+
+  return (
+    <details className={css["names"]}>
+      <summary>
+        {messages.names} <span>{parts.flatMap((part) => labels[part] ?? []).join(" · ")}</span>
+      </summary>
+      <p>{messages.help}</p>
+      <div className={css["fields"]}>
+        {parts.map((part) => {
+          const text = textOf(part);
+          const problem = labelProblem(part, text.trim(), labels, parts);
+          return (
+            <TextField
+              key={part}
+              label={titleOf(part)}
+              value={text}
+              problem={problem && reasonFor(problem, text.trim())}
+              onChange={(value) => change(part, value)}
+              onBlur={() => editor.endEdit()}
+            />
+          );
+        })}
+      </div>
+    </details>
+  );
+}
