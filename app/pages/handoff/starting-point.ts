@@ -120,5 +120,6 @@ function annotationOf(
     captions: captions.slice(0, ANNOTATION_LIMITS.captions),
     program: staging?.lines?.map(({ text, steps }) => ({ text: plain(text), steps })),
     order: staging?.order && plain(staging.order),
+    ...(staging?.labels && { labels: staging.labels }),
   };
 }

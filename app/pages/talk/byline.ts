@@ -1,3 +1,4 @@
+import { hasAuthorsWords } from "../../../engine/annotate.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import type { TalkStrings } from "./messages.ts";
 
@@ -10,6 +11,5 @@ export function bylineOf(bundle: StoryBundle | undefined, isAuthored: boolean, s
   if (bundle?.isSelfHosted) return strings.credit;
   if (isAuthored) return strings.authored;
   if (bundle?.caseId !== undefined) return null;
-  const { title, captions = [] } = bundle?.own?.story ?? {};
-  return title || captions.length > 0 ? strings.authoredStory : null;
+  return hasAuthorsWords(bundle?.own?.story) ? strings.authoredStory : null;
 }

@@ -1,4 +1,5 @@
 /** What the story page offers for a user's own story, which is not part of the course. */
+import { hasAuthorsWords } from "../../../engine/annotate.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
@@ -34,10 +35,9 @@ export function PresentOffer() {
 export function Byline() {
   const { authored } = useMessages(MESSAGES);
   const { own, isSelfHosted } = useReplayPlayback().info().bundle ?? {};
-  const { title, captions = [] } = own?.story ?? {};
   return (
     <>
-      {!isSelfHosted && (title || captions.length > 0) ? authored : null} <ApproximateNotice />
+      {!isSelfHosted && hasAuthorsWords(own?.story) ? authored : null} <ApproximateNotice />
     </>
   );
 }

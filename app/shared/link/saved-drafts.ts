@@ -60,10 +60,15 @@ export class SavedDrafts {
 export function isWrittenHere(spec: RunSpec, story: Annotation | undefined): boolean {
   const parsed = v.safeParse(AnnotationSchema, story);
   if (!parsed.success) return false;
-  // The schema gives both stories' fields the same order.
-  const text = JSON.stringify(parsed.output);
+  const { labels = {}, ...rest } = parsed.output;
   const setup = fingerprint(withoutEngine(spec));
-  return read().some((saved) => saved.setup === setup && JSON.stringify(saved.story) === text);
+  return read().some((saved) => {
+    const { labels: savedLabels, ...savedRest } = saved.story;
+    // A link leaves out the label of a member that joins after the story's end.
+    const hasLabels = Object.entries(labels).every(([part, label]) => savedLabels?.[part] === label);
+    // The schema gives both stories' fields the same order.
+    return saved.setup === setup && hasLabels && JSON.stringify(savedRest) === JSON.stringify(rest);
+  });
 }
 
 /** A run's spec names its engine only once a newer one exists, and that must not change the key of its draft. */
