@@ -158,7 +158,7 @@ test("ZooKeeper's suggested captions name no term, and open in the story", async
   await button(page, "Crash the leader").click();
   await expect(headline(page)).toContainText("C holds the lock", SLOW);
   await chooseInMenu(page, "Annotate");
-  await addSuggested(page, /n[23] is the new leader/, "Another takes over.");
+  await addSuggested(page, /n[23] (becomes the|is the new) leader/, "Another takes over.");
   await expect(page.locator("main")).not.toContainText(/term \d|votes/);
   await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
   await page.goto(await page.locator("input[readonly]").inputValue());

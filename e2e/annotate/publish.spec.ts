@@ -17,10 +17,10 @@ const GUIDE =
 const block = (lang: string): string => new RegExp(`\`\`\`${lang}\n(.*?)\n\`\`\``, "s").exec(GUIDE)?.[1] ?? "";
 
 const CAPTIONS = [
-  [/“A holds the lock\./, "Worker A takes the lock."],
-  [/The cluster has no leader/, "We lose the etcd leader."],
-  [/is elected for term 2/, "Another member takes over."],
-  [/“B holds the lock\./, "B gets its turn."],
+  [/A gets the lock/, "Worker A takes the lock."],
+  [/The leader, n\d, crashes/, "We lose the etcd leader."],
+  [/leads term 2/, "Another member takes over."],
+  [/B gets the lock/, "B gets its turn."],
 ] as const;
 
 /** Crashes the leader while clients compete for a lock, and writes four captions. @returns the downloaded file */

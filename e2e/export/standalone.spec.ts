@@ -84,6 +84,7 @@ test("a story file plays offline with inert captions, and a clicker drives its t
   await expect(member(page, "n2")).not.toHaveAccessibleName(/crashed/);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("link", { name: "Present" })).toBeVisible();
+  await expect(page.getByRole("alert", { includeHidden: true })).toBeEmpty();
 });
 
 test("a story link exports in Chinese, and the SDK connects to it in a frame", async ({ page, installed }) => {

@@ -32,8 +32,9 @@ describe.each([
   ["run program=redis-token-published; at 2; crash n1; at 6", /^A holds.*n1, is down.*\|n2 is the new primary/],
   [
     "run program=zookeeper-mended; at 2; crash n1; at 6",
-    /no working leader.*n3 is the new leader.*\|B holds the lock\.$/,
+    /no working leader.*n3 becomes the leader.*\|B holds the lock\.$/,
   ],
+  ["run raft; at 0.5; write x=1; at 1; crash n5; at 1.6", /“x=1” is committed\.\|No leader.*leads term 2\.$/],
   ["run raft; at 1; crash n5; at 1.6", /^n5 leads term 1\.\|No leader.*\|n2 leads term 2\.$/],
 ])("%s", (script, expected) => {
   it("has a first draft of three to six decisive captions", async () => {
@@ -45,11 +46,10 @@ describe.each([
   it.each(["en", "zh-CN"] as const)("suggests what the live page says at each moment (%s)", async (lang) => {
     const scripted = await ScriptedRun.of(script);
     const all = await suggested(scripted, lang);
-    for (const { caption, rank } of all.filter((one) => one.rank !== "violation")) {
+    for (const { caption, isEvent } of all.filter((one) => one.rank !== "violation")) {
       await scripted.player.seek(scripted.origin + inMicros(caption.at));
       expect(caption.heading.length).toBeLessThanOrEqual(ANNOTATION_LIMITS.heading);
-      // A fault that the headline does not mention has only its own name.
-      if (rank === "fault" && caption.text === undefined) continue;
+      if (isEvent) continue;
       expect(describeStack(scripted.view, lang)[0]).toContain(caption.heading.slice(0, -1));
     }
   });

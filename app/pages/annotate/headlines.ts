@@ -15,6 +15,8 @@ import { secondsAt } from "./editor.ts";
 export interface Suggestion {
   readonly caption: Caption;
   readonly rank: NotableEvent["rank"];
+  /** It has an event's words, and not the headline's. */
+  readonly isEvent?: true;
 }
 
 /** In seconds on the story's clock. */
@@ -32,10 +34,17 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
   const span = { from: inMicros(start) - 1, to: inMicros(end) };
   const onClock = (at: Micros): number => Math.min(end, Math.max(start, secondsAt(at)));
   const events = new Map<number, Suggestion>();
-  for (const { at, heading, highlight, rank } of notableEvents(replay, span, SAMPLES_MAX)) {
-    const caption = { at: onClock(at), heading: localize(heading, language.lang), highlight };
+  for (const { at, heading, text, highlight, rank } of notableEvents(replay, span, SAMPLES_MAX)) {
+    const { lang } = language;
+    const caption = {
+      at: onClock(at),
+      heading: localize(heading, lang),
+      text: text && localize(text, lang),
+      highlight,
+    };
+    const event: Suggestion = { caption, rank, isEvent: true };
     const rival = events.get(caption.at);
-    if (rival === undefined || byRank({ caption, rank }, rival) <= 0) events.set(caption.at, { caption, rank });
+    if (rival === undefined || byRank(event, rival) <= 0) events.set(caption.at, event);
   }
   // Without every instant's view, a headline could describe an earlier moment.
   if (replay.views?.hasHops !== true) return [...events.values()];
@@ -53,8 +62,9 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
       const isNews = wording !== before;
       before = wording;
       const suggestion = isNews ? suggestionOf(at, headline, event, language) : null;
-      // The headline does not mention every fault, such as the crash of a follower.
-      return suggestion ?? (event?.rank === "fault" ? event : []);
+      // The headline leaves out the crash of a follower, and a write to Raft. It does follow a lock's routine.
+      const isLeftOut = event !== undefined && (event.rank !== "routine" || replay.lab === undefined);
+      return suggestion ?? (isLeftOut ? event : []);
     });
 }
 

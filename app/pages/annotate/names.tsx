@@ -1,5 +1,5 @@
 /** The author's labels for the servers, the clients and the resource. */
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { type LabelProblem, labelledParts, labelProblem, PART_LABEL_MAX } from "../../../engine/annotate.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
@@ -45,6 +45,8 @@ export function Names() {
   const labels = useEditorState(({ draft }) => draft.labels) ?? {};
   const replay = useReplayState((state) => state.replay);
   const [typed, setTyped] = useState<Readonly<Record<string, Typed>>>({});
+  /** The label that the focused field had before this visit. */
+  const before = useRef("");
   const parts = labelledParts(replay);
 
   const titleOf = (part: string): string => {
@@ -67,11 +69,11 @@ export function Names() {
     // The change may free a label that another field was refused.
     for (const part of new Set([changed, ...parts])) {
       const text = part === changed ? value : textOf(part);
-      const label = text.trim();
-      if (labelProblem(part, label, next, parts) === null) {
-        if (label === "") delete next[part];
-        else next[part] = label;
-      }
+      // The first letters of a refused label were valid while it was typed, and must not be published instead.
+      const wanted = part === changed ? [text.trim(), before.current, ""] : [text.trim()];
+      const label = wanted.find((one) => labelProblem(part, one, next, parts) === null);
+      if (label === "") delete next[part];
+      else if (label !== undefined) next[part] = label;
       if (text !== (next[part] ?? "")) refused[part] = { text, over: next[part] ?? "" };
     }
     setTyped(refused);
@@ -96,6 +98,7 @@ export function Names() {
               value={text}
               problem={problem && reasonFor(problem, text.trim())}
               onChange={(value) => change(part, value)}
+              onFocus={() => (before.current = labels[part] ?? "")}
               onBlur={() => editor.endEdit()}
             />
           );

@@ -23,7 +23,7 @@ async function start(): Promise<void> {
   if (parameters().has("present")) {
     const [{ startTalk }, bundle] = await Promise.all([import("../talk/start.tsx"), load()]);
     return await startTalk(root, [bundle.default], lang, () => {
-      location.hash = location.hash.replace(/\bpresent\b&?/, "");
+      location.hash = location.hash.replaceAll(/\b(?:present|stop)\b[^&]*&?/g, "");
     });
   }
   addEventListener("hashchange", () => parameters().has("present") && location.reload());

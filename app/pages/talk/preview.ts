@@ -1,9 +1,14 @@
 /** Lists the events that the next key press will play, for the speaker's window. */
-import { layOut, playbackTimeAt, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
+import { layOut, playbackTimeAt, type Replay, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
+import type { Lang } from "../../i18n/lang.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
 import type { LaneBand } from "../../shared/draw/lanes.ts";
+import { processBands } from "../../views/stage/timeline/bands.ts";
+import type { TimelineLane } from "../../views/stage/timeline/lanes.ts";
+import { LANE_MESSAGES } from "../../views/stage/timeline/messages.ts";
 import type { StoryStrings } from "../../views/stage/words/strings.ts";
+import { openBandsEnd } from "../../views/story/timeline/program-lanes.ts";
 import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import { TALK_MESSAGES } from "./messages.ts";
 
@@ -12,12 +17,22 @@ export type Preview = Awaited<ReturnType<typeof previewOf>>;
 /** Cues closer than this fraction of the strip share a mark. */
 const CUE_GAP_MIN = 0.22;
 
+/** A timeline has one lane for all servers, but a cue must name the server that it is about. */
+function namedBands(replay: Replay, lang: Lang): Pick<TimelineLane, "name" | "bands">[] {
+  const source = { account: replay.account, end: openBandsEnd(replay), messages: LANE_MESSAGES[lang] };
+  return replayLanes(replay, lang).flatMap((lane): Pick<TimelineLane, "name" | "bands">[] =>
+    lane.of === "cluster"
+      ? replay.account.servers.map((name) => ({ name, bands: processBands(source, name) }))
+      : [lane],
+  );
+}
+
 function eventsOf(name: string, { from, to, kind, label }: LaneBand, strings: StoryStrings) {
   const talkStrings = TALK_MESSAGES[strings.lang];
   const text = kind === "stale-write" ? talkStrings.lost : label.includes(name) ? label : `${name}: ${label}`;
   return [
     ...(label === "" ? [] : [{ at: from, text, isAnomaly: kind.startsWith("stale-") }]),
-    ...(kind === "paused" || kind === "down" ? [{ at: to, text: talkStrings.goesOn(name), isAnomaly: false }] : []),
+    ...(kind === "paused" || kind === "down" ? [{ at: to, text: talkStrings.ends[kind](name), isAnomaly: false }] : []),
   ];
 }
 
@@ -28,7 +43,7 @@ export async function previewOf(presentation: PresentationPlayback, place: numbe
   const chapter = layOut(script, stop.index, replay);
   const timeScale = timeScaleOf(chapter, script.speed);
   const { from, to } = legTo(stop, { chapter, timeScale });
-  const events = replayLanes(replay, strings.lang)
+  const events = namedBands(replay, strings.lang)
     .flatMap(({ name, bands }) => bands.flatMap((band) => eventsOf(name, band, strings)))
     .map((one) => ({ ...one, after: playbackTimeAt(timeScale, one.at) - from }))
     .filter(({ at, after }) => at >= chapter.from && at <= chapter.to && after >= 0 && after <= to - from)

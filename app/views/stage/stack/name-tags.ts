@@ -91,13 +91,14 @@ function memberTag(scene: SceneContent, label: string, { disc, badge: term }: Me
     // The crown stands on the upper left.
     { x: x - 0.15 * radius, y: top, anchor: "start" },
     { x: x - radius - 2, y, anchor: "end" },
-    { x: Math.max(x + radius, term.box.x + term.box.width) + 2, y, anchor: "start" },
     { x: x + 0.7 * radius, y: top + 8, anchor: "start" },
     { x, y: top - 5, anchor: "middle" },
     { x: x - 0.15 * radius, y: top - 5, anchor: "start" },
     { x, y: y + radius + 5, anchor: "middle" },
     { x: x - radius - 2, y: y + 0.6 * radius, anchor: "end" },
     { x: x - radius, y: y + radius + 5, anchor: "start" },
+    // Beyond the term, a tag no longer touches its disc.
+    { x: Math.max(x + radius, term.box.x + term.box.width) + 2, y, anchor: "start" },
   ];
   return tagAt(scene, label, size, spots, taken);
 }
