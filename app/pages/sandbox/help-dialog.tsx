@@ -19,13 +19,16 @@ export default function HelpDialog({ keys, onKeys, onClose }: Props) {
   const messages = useMessages(HELP_MESSAGES);
   const clusterMessages = useMessages(CLUSTER_MESSAGES);
   const hasPicture = useRunState(showsLayers);
+  const hasRegister = useRunState(({ view }) => view.register !== null);
   const { shift, alt } = messages;
   const list: readonly (readonly [readonly string[], string])[] = [
     [[messages.spaceBar], messages.keySpace],
     [["←", "→"], messages.keyStep],
     [[`${shift} ←`, `${shift} →`], messages.keyMessage],
     [[`${alt} ←`, `${alt} →`], messages.keyRole],
+    ...(hasRegister ? [[["W"], messages.keyWrite] as const] : []),
     [["L"], messages.keyLeader],
+    [["R"], messages.keyRevive],
     [["H"], messages.keyHeal],
     [["1", "2"], messages.keyTabs],
     [["?"], messages.keyHelp],

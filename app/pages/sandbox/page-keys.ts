@@ -4,6 +4,9 @@ import type { StepKind } from "../../../engine/index.ts";
 import type { LivePlayback } from "../../playback/live/controls.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { crashLeader } from "../../playback/playback.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
+import { laneIds } from "../../shared/view/facts.ts";
+import { repairsOf } from "../../views/live/stack/choices.ts";
 import { toggleDrawer } from "./panel-state.ts";
 
 const TYPING = "input:not([type=checkbox]):not([type=radio]):not([type=range]), textarea, select, [contenteditable]";
@@ -19,6 +22,13 @@ function keyIsTaken(target: EventTarget | null, key: string, clicked: Element | 
   return key === " " && target !== clicked && target.closest(PRESSED) !== null;
 }
 
+function reviveMembers(player: LivePlayback): void {
+  const { view } = readRunState(player.runId);
+  for (const repair of repairsOf(view))
+    if ((repair.type === "restart" || repair.type === "resume") && laneIds(view).includes(repair.process))
+      void player.dispatch(repair);
+}
+
 /** @returns whether the key is a shortcut */
 function runShortcut({ key, altKey, shiftKey }: KeyboardEvent, player: LivePlayback, onHelp: () => void): boolean {
   const kind: StepKind = altKey ? "role" : shiftKey ? "message" : "event";
@@ -28,6 +38,9 @@ function runShortcut({ key, altKey, shiftKey }: KeyboardEvent, player: LivePlayb
   else if (key === "?") onHelp();
   else if (key.toLowerCase() === "l") crashLeader(player);
   else if (key.toLowerCase() === "h") void player.dispatch({ type: "heal" });
+  else if (key.toLowerCase() === "r") reviveMembers(player);
+  else if (key.toLowerCase() === "w" && readRunState(player.runId).view.register !== null)
+    void import("../../views/live/stack/write.ts").then(({ writeNext }) => writeNext(player));
   else if (key === "1" || key === "2") toggleDrawer(key === "1" ? "details" : "settings");
   else return false;
   return true;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { ScriptedRun } from "../../stage/stack/testing.ts";
-import { flightTitle } from "./flight-labels.ts";
+import { carriedEntries, flightTitle } from "./flight-labels.ts";
 
 it.each([
   ["run raft; at 1; write x=1; at 1.001", /, A to n\d$/],
@@ -11,4 +11,14 @@ it.each([
   const { view } = await ScriptedRun.of(script);
   const titles = Array.from(view.flights.values(), (flight) => flightTitle(languageOf("en"), flight, view));
   expect(titles).toContainEqual(expect.stringMatching(title));
+});
+
+it("an append lists its entries with their terms, and counts those that the view leaves out", async () => {
+  await loadLang("en");
+  const scripted = await ScriptedRun.of("run raft members=3 initialLogs=[[1,1,2,2,2,2,2,2,2,3],[1],[1]]; at 0.001");
+  await scripted.do("time-out n1");
+  const longest = () => [...scripted.view.flights.values()].find(({ entryCount }) => entryCount > 8);
+  while (longest() === undefined && scripted.view.at < 300_000) await scripted.advance(scripted.view.at + 2_000);
+  const lines = carriedEntries(languageOf("en"), longest()!);
+  expect([...lines.slice(0, 2), lines.at(-1)]).toEqual(["term 1, index 2", "term 2, index 3", "and 2 more"]);
 });

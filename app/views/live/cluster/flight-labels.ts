@@ -7,12 +7,14 @@ export const FLIGHT_MESSAGES = defineMessages({
   en: {
     flightEntries: (count: number) => (count === 1 ? "append 1 entry" : `append ${count} entries`),
     flightTitle: (kind: string, from: string, to: string) => `${kind}, ${from} to ${to}`,
+    moreEntries: (count: number) => `and ${count} more`,
     flightHeld: "held manually",
     flightStalled: "stalled: its link is cut",
   },
   zh: {
     flightEntries: (count) => `追加 ${count} 个条目`,
     flightTitle: (kind, from, to) => `${kind}，${from} 到 ${to}`,
+    moreEntries: (count) => `另有 ${count} 个`,
     flightHeld: "被手动扣住",
     flightStalled: "等待：链路被切断",
   },
@@ -30,6 +32,15 @@ export function flightTitle(language: Language, flight: Flight, view: Mirror): s
     nameOf(view, flight.from),
     nameOf(view, flight.to),
   );
+}
+
+/** One line for each entry that an append carries. The view keeps only the first few. */
+export function carriedEntries({ lang, text }: Language, { entryTerms, entryCount, figures }: Flight): string[] {
+  const first = Number(figures["prevIndex"]) + 1;
+  const lines = entryTerms.map((term, i) => text("entry.place", { term, index: first + i }));
+  // A forwarded proposal has no term or index yet.
+  if (lines.length === 0) return entryCount > 0 ? [String(entryCount)] : [];
+  return entryCount > lines.length ? [...lines, FLIGHT_MESSAGES[lang].moreEntries(entryCount - lines.length)] : lines;
 }
 
 /** Messages on a connection are only stalled by a cut link, and continue when it heals. */

@@ -6,7 +6,7 @@ import { originOf } from "../../../playback/store/selectors.ts";
 import { useView, useRunState } from "../../../playback/live/use.ts";
 import { PopoverAt } from "../../../shared/ui/popover.tsx";
 import { WhyButton } from "../../why-button/why-button.tsx";
-import { arrivalText, flightTitle } from "./flight-labels.ts";
+import { arrivalText, carriedEntries, flightTitle } from "./flight-labels.ts";
 import { FlightActions } from "./flight-actions.tsx";
 import { GlyphIcon } from "./glyph-icon.tsx";
 import css from "./stage.module.css";
@@ -54,7 +54,7 @@ function FlightFields({ flight }: { readonly flight: Flight }) {
   rows.push([messages.flightSent, seconds(flight.sentAt - origin)]);
   if (flight.lost === null) rows.push([messages.flightArrives, arrivalText(language, flight, origin)]);
   else rows.push([messages.flightLost, text(`flight.lost.${flight.lost}`)]);
-  if (flight.entryCount > 0) rows.push([messages.flightEntriesLabel, String(flight.entryCount)]);
+  if (flight.entryCount > 0) rows.push([messages.flightEntriesLabel, carriedEntries(language, flight).join("\n")]);
   if (flight.copyOf !== null) rows.push([messages.flightCopyOf, `#${flight.copyOf}`]);
   for (const [name, value] of Object.entries(flight.figures)) {
     if (SHOWN_FIELDS.has(name)) continue;

@@ -63,7 +63,7 @@ export const TOOL_MESSAGES = defineMessages({
     flightTerm: "任期",
     flightSent: "发出",
     flightArrives: "到达",
-    flightEntriesLabel: "条目数",
+    flightEntriesLabel: "条目",
     flightCopyOf: "复制自",
     flightLost: "丢失",
     flightHold: "扣住",

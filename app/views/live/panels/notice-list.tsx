@@ -16,7 +16,7 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { originOf, stepKey } from "../../../playback/store/selectors.ts";
 import { accountFor, runsRaft } from "../../../shared/view/facts.ts";
-import type { RefusedCommand } from "../../../playback/store/run-state.ts";
+import { patchRunState, type RefusedCommand, type StagedMoment } from "../../../playback/store/run-state.ts";
 import type { LinkProblem, Problem } from "../../../shared/problem.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Icon } from "../../../shared/ui/icon.tsx";
@@ -31,10 +31,19 @@ const SHOWN_MS = 8_000;
 /** The site's other pages cannot be linked from a local file or a frame. */
 const HAS_SITE = location.protocol.startsWith("http") && window.top === window;
 
-/** Shows a refused command, the progress of a link's loading, or a list of problems. */
-export default function NoticeList({ shown }: { readonly shown: RefusedCommand | Goal | readonly Problem[] }) {
+interface Props {
+  readonly shown: RefusedCommand | StagedMoment | Goal | readonly Problem[];
+}
+
+export default function NoticeList({ shown }: Props) {
+  if ("describe" in shown) return <StagedNotice staged={shown} />;
   if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
   return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
+}
+
+function StagedNotice({ staged }: { readonly staged: StagedMoment }) {
+  const { runId } = usePlayer();
+  return <Notice onClose={() => patchRunState(runId, { staged: undefined })}>{staged.describe(useLanguage())}</Notice>;
 }
 
 /** Progress is measured in events, because they determine how long the replay takes. */

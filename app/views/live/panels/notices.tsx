@@ -1,17 +1,17 @@
-import { refusalOrGoalOf } from "../../../playback/store/selectors.ts";
+import { noticeOf } from "../../../playback/store/selectors.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import css from "./panels.module.css";
 
 const NoticeList = lazyPanel(() => import("./notice-list.tsx"));
 
-/** The live regions for refused commands, a long replay's progress, and problems outside the simulation. */
+/** The live regions for refused commands, staged moments, a long replay's progress, and problems outside the simulation. */
 export function Notices() {
-  const notice = useRunState(refusalOrGoalOf);
+  const notice = useRunState(noticeOf);
   const problems = useRunState((state) => state.problems);
   return (
     <div className={css["notices"]}>
-      <div role="status">{notice === null ? null : <NoticeList shown={notice} />}</div>
+      <div role="status">{notice ? <NoticeList shown={notice} /> : null}</div>
       <div role="alert">{problems.length === 0 ? null : <NoticeList shown={problems} />}</div>
     </div>
   );

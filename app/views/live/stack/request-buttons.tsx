@@ -1,45 +1,59 @@
 import { use, useMemo, useState } from "react";
+import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { usePlayer, useView } from "../../../playback/live/use.ts";
-import type { Mirror } from "../../../shared/view/mirror.ts";
-import { readRunState } from "../../../playback/store/run-state.ts";
+import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { clientIds, leaderId } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { headlineSelector } from "../../stage/headline/cluster-status.ts";
 import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
+import { staleLeaderToWrite } from "./choices.ts";
 import { CloseMore } from "./more.tsx";
+import { nextCount, useLastSent, writeNext } from "./write.ts";
+
+const MESSAGES = defineMessages({
+  en: { writeTo: (id: string) => `Write to ${id}` },
+  zh: { writeTo: (id) => `写入 ${id}` },
+});
 
 const LogsDialog = lazyPanel(() => import("../logs/logs-dialog.tsx"));
 
-/** The largest N among the recent writes of the form `x=N`. */
-function lastWritten({ clients }: Mirror): number {
-  const writes = [...clients.values()].flatMap((client) => client.requests);
-  return Math.max(0, ...writes.map(({ value }) => Number(/^x=(\d{1,9})$/.exec(value ?? "")?.[1] ?? 0)));
+function useNextValue(): string {
+  const sent = useLastSent();
+  return `x=${useRunState((state) => nextCount(state, sent))}`;
 }
 
-/** Writes x=1, x=2 and so on through the newest leader. */
 function WriteButton() {
   const messages = useMessages(RAFT_MESSAGES);
   const player = usePlayer();
   const [client] = useView(clientIds);
   const leader = useView(leaderId);
   const { status } = useView(useMemo(() => headlineSelector(), []));
-  // While the run is paused, a write is not in the view yet, but the next one must still get a new value.
-  const [sent, setSent] = useState({ at: -1, count: 0 });
-  const count = useView((view) => Math.max(lastWritten(view), view.at === sent.at ? sent.count : 0)) + 1;
-  const value = `x=${count}`;
-  const write = (): void => {
-    if (client === undefined) return;
-    setSent({ at: readRunState(player.runId).view.at, count });
-    void player.dispatch({ type: "write", client, member: leader, value, immediate: true });
-  };
   const title =
     leader === null ? messages.toAnyone : messages[status.is === "alone" ? "toStaleLeader" : "toLeader"](leader);
   return (
-    <Button title={title} disabled={client === undefined} onClick={write}>
-      {messages.write(value)}
+    <Button title={title} aria-keyshortcuts="W" disabled={client === undefined} onClick={() => writeNext(player)}>
+      {messages.write(useNextValue())}
+    </Button>
+  );
+}
+
+/** The usual button writes to the newest leader, which never shows what a stale one does with a write. */
+function StaleWriteButton() {
+  const { toStaleLeader } = useMessages(RAFT_MESSAGES);
+  const { writeTo } = useMessages(MESSAGES);
+  const player = usePlayer();
+  const closeMore = use(CloseMore);
+  const stale = useView(staleLeaderToWrite);
+  if (stale === null) return null;
+  const write = (): void => {
+    writeNext(player, stale);
+    closeMore?.();
+  };
+  return (
+    <Button data-guide="" title={toStaleLeader(stale)} onClick={write}>
+      {writeTo(stale)}
     </Button>
   );
 }
@@ -88,6 +102,7 @@ function LogsButton() {
   );
 }
 
-export default function RequestButtons({ tool }: { readonly tool: "write" | "read" }) {
+export default function RequestButtons({ tool }: { readonly tool: "write" | "staleWrite" | "read" }) {
+  if (tool === "staleWrite") return <StaleWriteButton />;
   return tool === "write" ? <WriteButton /> : <OtherRequests />;
 }

@@ -1,10 +1,9 @@
-import { use, useId, useState, useTransition } from "react";
+import { useState } from "react";
 import type { Micros } from "../../../../../engine/index.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { usePlayer, useView } from "../../../../playback/live/use.ts";
-import { Button } from "../../../../shared/ui/button.tsx";
-import { CloseMore } from "../more.tsx";
+import { StagedButton } from "../staged/button.tsx";
 import { crashBeforeCopy } from "./play.ts";
 import { lastSoundGrant } from "./stage.ts";
 
@@ -37,34 +36,14 @@ const MESSAGES = defineMessages({
 export default function CrashBeforeCopyButton() {
   const messages = useMessages(MESSAGES);
   const player = usePlayer();
-  const closeMore = use(CloseMore);
   const grant = useView(lastSoundGrant);
   const [failed, setFailed] = useState<Micros | null>(null);
-  const [isBusy, whileBusy] = useTransition();
-  const reasonId = useId();
   const reason = typeof grant === "string" ? messages.obstacles[grant] : grant === failed ? messages.noCopy : null;
-  const run = async (): Promise<void> => {
-    if (typeof grant === "string" || reason !== null) return;
-    if (await crashBeforeCopy(player, grant)) closeMore?.();
-    else setFailed(grant);
+  const stage = async (): Promise<boolean> => {
+    if (typeof grant === "string") return false;
+    const isStaged = await crashBeforeCopy(player, grant);
+    if (!isStaged) setFailed(grant);
+    return isStaged;
   };
-  return (
-    <>
-      <Button
-        data-guide=""
-        title={reason ?? messages.about}
-        aria-busy={isBusy}
-        aria-disabled={reason !== null}
-        aria-describedby={reason === null ? undefined : reasonId}
-        onClick={() => isBusy || whileBusy(run)}
-      >
-        {messages.label}
-      </Button>
-      {reason !== null && !isBusy && (
-        <small id={reasonId} className={closeMore ? undefined : "sr-only"}>
-          {reason}
-        </small>
-      )}
-    </>
-  );
+  return <StagedButton label={messages.label} about={messages.about} reason={reason} onStage={stage} />;
 }

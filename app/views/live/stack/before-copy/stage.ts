@@ -3,12 +3,12 @@
  * crash alone is too late, because a copy that has been sent arrives although its sender is dead.
  */
 import { type Leg, type Micros, MS, type ProcessId, SECOND, type SpanKind } from "../../../../../engine/index.ts";
-import type { LivePlayback } from "../../../../playback/live/controls.ts";
 import { laneIds, runsRaft } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { linksOf } from "../../../stage/faults.ts";
 import { ofKind } from "../../../stage/stack/chain.ts";
 import { legsOf } from "../../../stage/stack/hops.ts";
+import type { MovableRun } from "../staged/movable-run.ts";
 
 export type Obstacle = "oneServer" | "noHolder" | "faults" | "unlisted";
 
@@ -30,13 +30,6 @@ export function lastSoundGrant(view: Mirror): Micros | Obstacle {
   const grants = lab.held.filter(({ isLease }) => !isLease).map(({ from }) => from);
   const isSound = (at: Micros): boolean => faults.every(({ from, to }) => from > at || (to ?? Infinity) + SETTLES < at);
   return grants.findLast(isSound) ?? (grants.length === 0 ? "noHolder" : "faults");
-}
-
-/** The part of a player that moves a run. */
-export interface MovableRun extends Pick<LivePlayback, "seek" | "runTo" | "dispatch"> {
-  readonly view: () => Mirror;
-  /** Lets go of the clients that the user was stepping. */
-  readonly release: () => Promise<unknown>;
 }
 
 /** Records the cut and the crash on a new branch, and returns to the request. @returns false if it had no copies */

@@ -25,7 +25,7 @@ export interface ToolNeeds {
 const ALL_FROM = { playing: 1240, stepping: 1300 };
 const TWO_FROM = { page: 700, embed: 800 };
 const THREE_FROM = { stack: 960, register: 860 };
-const TWO_OFFERS_FROM = { usual: 1400, afterLuck: 1340 };
+const TWO_OFFERS_FROM = { usual: 1400, afterLuck: 1340, staleLeader: 1200 };
 
 /** Below this width, the bar has smaller buttons, and an offer takes the place of the list of branches. */
 export const AMPLE_FROM = ALL_FROM.playing;
@@ -59,8 +59,8 @@ export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
   return { row, menu: [...all].filter((tool) => !row.includes(tool)) };
 }
 
-/** The next step towards a lost update, the crash before the copy, or a repair by its place among the repairs. */
-export type MomentOffer = "guide" | "beforeCopy" | number;
+/** The next step towards a lost update, the crash before the copy, a write to a stale leader, or a repair by its place. */
+export type MomentOffer = "guide" | "beforeCopy" | "staleWrite" | number;
 
 /** An invitation to a further fault gives way to a repair, but the later steps towards a lost update come first. */
 export function placeOffers(
@@ -68,11 +68,14 @@ export function placeOffers(
   repairs: number,
   guide: GuideStage | null,
   wasLucky = false,
+  hasStaleLeader = false,
 ): Record<"row" | "menu", MomentOffer[]> {
   const all: MomentOffer[] = Array.from({ length: repairs }, (_, place) => place);
   if (guide !== null) all.splice(guide === "invites" ? 1 : 0, 0, "guide");
   if (wasLucky) all.splice(all.indexOf(0) + 1, 0, "beforeCopy");
-  const isWide = width >= TWO_OFFERS_FROM[wasLucky ? "afterLuck" : "usual"];
+  // Healing would depose that leader, so the write comes first.
+  if (hasStaleLeader) all.unshift("staleWrite");
+  const isWide = width >= TWO_OFFERS_FROM[hasStaleLeader ? "staleLeader" : wasLucky ? "afterLuck" : "usual"];
   const places = hasOwnRow === true || (isWide && !isStepping) ? 2 : 1;
   return { row: all.slice(0, places), menu: all.slice(places) };
 }

@@ -1,22 +1,29 @@
-import { type Candidacy, majority } from "../../../../../engine/index.ts";
+import { type Candidacy, linked, majority } from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 
 /** The real candidacies of one term. */
 export const rivalsIn = ({ candidacies }: Mirror, term: number): Candidacy[] =>
   candidacies.filter((one) => one.term === term && !one.pre);
 
-/** Null unless several members campaign in the latest term, and every vote that one of them can get is counted. */
+/**
+ * Null unless several members have campaigned in the latest term, and none of them can get a majority any more. A
+ * candidate that most have refused is a follower again, and no longer counts its votes.
+ */
 export function splitVoteOf(view: Mirror): { readonly needed: number } | null {
   const running = [...view.members.values()].filter(({ liveness }) => liveness === "running");
   const term = Math.max(0, ...running.map((member) => member.term));
   const candidacies = rivalsIn(view, term).filter(({ candidate }) =>
-    running.some(({ id, role }) => id === candidate && role === "candidate"),
+    running.some((member) => member.id === candidate && member.term === term && member.leader === null),
   );
   const voters = candidacies[0]?.halves[0] ?? [];
   const needed = majority(voters.length);
-  const votes = candidacies.map((one) =>
-    Object.entries(one.votes).flatMap(([id, { answer, counted }]) => (answer === "granted" && counted ? id : [])),
+  const votes = candidacies.map(({ votes: answers, outcome }) =>
+    Object.entries(answers).flatMap(([id, { answer, counted }]) =>
+      answer === "granted" && (counted || outcome === "lost") ? id : [],
+    ),
   );
-  const isDecided = running.every(({ id }) => !voters.includes(id) || votes.some((some) => some.includes(id)));
+  const isDecided = running
+    .filter(({ id }) => voters.includes(id) && candidacies.some(({ candidate }) => linked(view.cuts, id, candidate)))
+    .every(({ id }) => votes.some((some) => some.includes(id)));
   return candidacies.length > 1 && isDecided && votes.every(({ length }) => length < needed) ? { needed } : null;
 }
