@@ -58,11 +58,17 @@ export async function stageLostWrite(run: MovableRun, write: Recorded): Promise<
         entryCount > 0 &&
         Number(figures["prevIndex"]) + entryCount >= entry.index,
     );
-  // By the middle of their journey, the copies have been seen to leave, and the leader's own disk has the entry.
+  // By the middle of their journey, the copies have been seen to leave.
   const { at } = run.view();
   const arrival = Math.min(at + 2 * step, ...copies().map(({ arrivesAt }) => arrivesAt ?? Infinity));
   await run.runTo(Math.floor((at + arrival) / 2));
-  for (const { id } of copies()) await run.dispatch({ type: "drop", message: id });
+  // The leader should keep the entry, so that it can be seen to be overwritten. A slow disk is not waited for.
+  const dropUntilDurable = async ({ members }: Mirror): Promise<boolean> => {
+    for (const { id } of copies()) await run.dispatch({ type: "drop", message: id });
+    const { durable = 0, liveness } = members.get(leader.id) ?? {};
+    return durable >= entry.index || liveness !== "running";
+  };
+  await runUntil(run, dropUntilDurable, { step, within: 2 * step });
   if (!isDown(run.view().members.get(leader.id)?.liveness ?? "crashed"))
     await run.dispatch({ type: "crash", process: leader.id });
 

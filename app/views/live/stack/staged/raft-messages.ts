@@ -44,7 +44,7 @@ export const STAGED_MESSAGES = defineMessages({
   },
   zh: {
     split: {
-      label: "制造选票瓜分",
+      label: "让选票分散",
       about: "让领导者宕机，再让几个计时器同时到期，使谁也得不到多数票。",
       obstacles: {
         oneVoter: "只有一个投票者，它没有竞争对手。",
@@ -59,7 +59,7 @@ export const STAGED_MESSAGES = defineMessages({
           leader !== null && `领导者 ${leader} 宕机${isRestarted ? "并立即重启" : ""}。`,
           `${candidates} 在同一时刻超时。`,
           hasHeldRequests && "部分投票请求被推迟，使投票者分成几派。",
-          !isSplit && "在这次运行的其他故障和设置下，选票没有被瓜分。",
+          !isSplit && "在这次运行的其他故障和设置下，选票没有分散。",
         ),
     },
     loss: {
