@@ -42,7 +42,6 @@ for (const members of [3, 5]) {
     await expect(log(page, leader)).toContainText("x=1");
     await page.keyboard.press("r");
     await expect(member(page, leader)).not.toHaveAccessibleName(/crashed/);
-    await page.keyboard.press("Space");
     await expect(log(page, leader)).not.toContainText("x=1", PLAYED);
   });
 

@@ -43,7 +43,11 @@ export default function NoticeList({ shown }: Props) {
 
 function StagedNotice({ staged }: { readonly staged: StagedMoment }) {
   const { runId } = usePlayer();
-  return <Notice onClose={() => patchRunState(runId, { staged: undefined })}>{staged.describe(useLanguage())}</Notice>;
+  return (
+    <Notice wide onClose={() => patchRunState(runId, { staged: undefined })}>
+      {staged.describe(useLanguage())}
+    </Notice>
+  );
 }
 
 /** Progress is measured in events, because they determine how long the replay takes. */
@@ -117,14 +121,16 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
 
 interface NoticeProps {
   readonly danger?: boolean;
+  /** A second line would cover the last member's log. */
+  readonly wide?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-function Notice({ danger = false, onClose, children }: NoticeProps) {
+function Notice({ danger = false, wide = false, onClose, children }: NoticeProps) {
   const messages = useMessages(NOTICE_MESSAGES);
   return (
-    <div className={css["notice"]} data-danger={danger ? "" : undefined}>
+    <div className={css["notice"]} data-danger={danger ? "" : undefined} data-wide={wide ? "" : undefined}>
       <div>{children}</div>
       <Button look="quiet" square aria-label={messages.dismiss} onClick={onClose}>
         <Icon name="close" size={12} />

@@ -106,7 +106,7 @@ function PresentButton() {
   const player = usePlayer();
   const head = useRunState((state) => state.headAt);
   return (
-    <button type="button" className={css["present"]} onClick={() => void player.seek(head)}>
+    <button type="button" className={css["present"]} data-present="" onClick={() => void player.seek(head)}>
       {messages.present}
     </button>
   );

@@ -1,9 +1,7 @@
 /** Records a staged moment behind a frozen picture, and then plays it. */
-import type { Micros } from "../../../../../engine/index.ts";
 import type { LivePlayback } from "../../../../playback/live/controls.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
-import { patchRunState, readRunState, runsStore } from "../../../../playback/store/run-state.ts";
-import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { patchRunState, readRunState } from "../../../../playback/store/run-state.ts";
 import type { MovableRun } from "./movable-run.ts";
 
 /**
@@ -34,26 +32,4 @@ export async function playStaged<Staged>(
   player.setSpeed("auto");
   player.play();
   return staged;
-}
-
-/**
- * An outcome passes too soon to be read, so playback stops there, unless the user has changed the run.
- *
- * @param outcomeIn its time, once the view has reached it
- */
-export function pauseAtOutcome(
-  player: LivePlayback,
-  outcomeIn: (view: Mirror) => Micros | undefined,
-  until: Micros,
-): void {
-  const staged = readRunState(player.runId);
-  const unsubscribe = runsStore.subscribe(() => {
-    const { spec, revision, view, playing } = readRunState(player.runId);
-    const at = outcomeIn(view);
-    const isSameRun = spec === staged.spec && revision === staged.revision;
-    if (!isSameRun || at !== undefined || view.at > until) unsubscribe();
-    if (!isSameRun || at === undefined || !playing) return;
-    player.pause();
-    void player.runTo(at);
-  });
 }

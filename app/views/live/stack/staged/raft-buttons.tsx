@@ -9,7 +9,7 @@ import { patchRunState, readRunState, type RunState } from "../../../../playback
 import { StagedButton } from "./button.tsx";
 import { latestWrite, lossObstacle, stageLostWrite } from "./lost-write.ts";
 import type { MovableRun } from "./movable-run.ts";
-import { pauseAtOutcome, playStaged } from "./play.ts";
+import { playStaged } from "./play.ts";
 import { STAGED_MESSAGES } from "./raft-messages.ts";
 import { splitObstacle, stageSplitVote } from "./split-vote.ts";
 
@@ -26,7 +26,7 @@ async function playToOutcome<Staged extends { readonly outcomeAt: Micros }>(
   patchRunState(player.runId, {
     staged: { revision, from: view.at, to: outcomeAt, describe: (language) => describe(staged, language) },
   });
-  pauseAtOutcome(player, ({ at }) => (at >= outcomeAt ? outcomeAt : undefined), outcomeAt);
+  player.playPlan([{ to: outcomeAt, factor: 1 }]);
   return true;
 }
 
