@@ -10,9 +10,11 @@ import { Button } from "../../../shared/ui/button.tsx";
 import controls from "../../../shared/ui/controls.module.css";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { impossibleElection, majorityOf } from "./elections.ts";
 import css from "./logs.module.css";
 import { LOGS_MESSAGES } from "./messages.ts";
 import { formatLogs, parseLogs } from "./parse.ts";
+import { Preview } from "./preview.tsx";
 
 const DRAFT_KEY = "lockstep-typed-logs";
 const EXAMPLE = "(a) 1 1 2\n(b) 1 1\n(c) []";
@@ -39,7 +41,7 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
   const messages = useMessages(LOGS_MESSAGES);
   const { close } = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
-  const { initialLogs = [], timing } = useRunState(({ spec }) => spec.config);
+  const { initialLogs = [], timing, checkQuorum, preVote, timerRule } = useRunState(({ spec }) => spec.config);
   const labels = useRunState((state) => state.labels) ?? [];
   const text = useDraft() ?? formatLogs({ logs: initialLogs, labels });
   // A line that is still being typed is often wrong, so a problem is an alert only once the user tries to start.
@@ -49,12 +51,17 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
   useEffect(() => field.current?.focus(), []);
   const typed = parseLogs(text);
   const isRefused = hasTried && "why" in typed;
+  const logs = "why" in typed ? [] : typed.logs;
+  const majority = majorityOf(logs.length);
+  const election = impossibleElection(logs);
 
   const start = (event: FormEvent): void => {
     event.preventDefault();
     setTried(true);
     if ("why" in typed) return goToLine(field.current, typed.line);
-    const config = { ...FIRST_SPEC.config, timing, members: typed.logs.length, initialLogs: typed.logs };
+    // A teacher who has chosen the paper's rules expects the exercise to follow them too.
+    const rules = !checkQuorum && timerRule === "paper" ? { checkQuorum, preVote, timerRule } : {};
+    const config = { ...FIRST_SPEC.config, ...rules, timing, members: typed.logs.length, initialLogs: typed.logs };
     void startFromLogs(player, { ...FIRST_SPEC, config }, typed.labels);
     onClose();
   };
@@ -66,7 +73,7 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
         <textarea
           ref={field}
           className={controls["input"]}
-          rows={9}
+          rows={7}
           wrap="off"
           value={text}
           placeholder={EXAMPLE}
@@ -78,10 +85,12 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
           onChange={({ target }) => setDraft(target.value)}
         />
         <p id={note} className={controls[isRefused ? "problem" : "what"]} role={isRefused ? "alert" : undefined}>
-          {"why" in typed
-            ? messages.problem(typed)
-            : messages.read(typed.logs.length, Math.max(0, ...typed.logs.flat()))}
+          {"why" in typed ? messages.problem(typed) : messages.read(logs.length, majority, Math.max(0, ...logs.flat()))}
         </p>
+        {!("why" in typed) && <Preview reading={typed} />}
+        <div role="status">
+          {election && <p className={css["warning"]}>{messages.impossible(election, logs.length, majority)}</p>}
+        </div>
         <div className={css["buttons"]}>
           <Button type="submit" look="solid">
             {messages.start}

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { LOGS_MESSAGES } from "./messages.ts";
-import { formatLogs, type LogsProblem, parseLogs } from "./parse.ts";
+import { formatLogs, parseLogs } from "./parse.ts";
+import type { LogsProblem } from "./problems.ts";
 
 const LOGS = [[1, 1, 2], [1], []];
 
@@ -21,11 +22,103 @@ it.each([
   ["[\n  [1, 1, 2],\n  [1],\n  []\n]", ["", "", ""]],
   ["| a | 1 | 1 | 2 |\r| b | 1 |\r| c |", ["a", "b", "c"]],
 ])("%j is read with the labels %j", (text, labels) => {
-  expect(parseLogs(text)).toEqual({ logs: LOGS, labels });
+  expect(parseLogs(text)).toEqual({ logs: LOGS, labels, notes: [] });
   expect(parseLogs(formatLogs({ logs: LOGS, labels }))).toMatchObject({ logs: LOGS });
 });
 
+const BODY = "S1 1 1 2\nS2 1\nS3";
+const CELLS = "| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |";
+
 it.each([
+  ...["index", "Log index:", "#", "idx", "索引", "Server", "Server/Index", ""].flatMap((corner) => [
+    [`${corner} 1 2 3\n${BODY}`, "1 header"],
+    [`${corner} 1 2 3\n${BODY}`.replaceAll(/ (?=\d)/g, "\t"), "1 header"],
+    [`\uFEFF${corner},1,2,3\r\nS1,1,1,2\r\nS2,1,,\r\nS3,,,\r\n`, "1 header"],
+    [`| ${corner} | 1 | 2 | 3 |\n|---|:-:|--:|---|\n${CELLS}`, "1 header, 2 rule"],
+  ]),
+  ...[
+    "Logs:",
+    "Figure 7",
+    "Exercise 3: who can win term 4?",
+    "# Logs",
+    "**Raft logs**",
+    "图 7",
+    "日志：",
+    "Consider these logs of 3 servers:",
+  ].flatMap((title) => [
+    [`${title}\n${BODY}`, "1 title"],
+    [`${BODY}\n\n${title}`, "5 title"],
+  ]),
+  [`0 1 2\n${BODY}`, "1 header-from-0"],
+  [`1 2 3 4 log index\n${BODY}`, "1 header"],
+  [`${BODY}\nindex 1 2 3`, "4 header"],
+  [`currentTerm: 4\n${BODY}`, "1 state"],
+  [`| Server | Index 1 | Index 2 | Index 3 |\n|-|-|-|-|\n${CELLS}`, "1 header, 2 rule"],
+  ["| **S1** | `1` | *1* | __2__ |\n| S2 | 1 | – | _ |\n| S3 | - | - | - |", ""],
+  ["```text\n- S1: 1 1 2\n- S2: 1 - -\n- S3: (empty)\n```", "1 rule, 5 rule"],
+  ["Server,currentTerm,1,2,3\nS1,3,1,1,2\nS2,2,1\nS3,1", "1 header, 1 column"],
+  ["Node | Log | Term\n--- | --- | ---\nS1 | [1, 1, 2] | 3\nS2 | 1 | 3\nS3 | | 1", "1 header, 1 column, 2 rule"],
+  [
+    "\\begin{tabular}{l|ccc}\n & 1 & 2 & 3 \\\\ \\hline\n$S_1$ & 1 & 1 & \\textbf{2} \\\\\n$S_{2}$ & 1 & & \\\\\nS3 & & & \\\\\n\\end{tabular}",
+    "1 rule, 2 header, 6 rule",
+  ],
+  ["S1: (1,1) (2,1) (3,2)\nS2: (1,1)\nS3:", "1 index-term"],
+  ["S1: [<1,1>, <1,2>, <2,3>]\nS2: [⟨1, 1⟩]\nS3: []", "1 term-index"],
+  ["S1 1:1 2:1 3:2\nS2 1:1\nS3", "1 index-term"],
+  ["S1 (1,x=3) (1,y←1) (2,x=4)\nS2 (1,x=3)\nS3", "1 term-command"],
+  ["| | 1 | 2 | 3 |\n| S1 | (1,1) | (1,2) | (2,3) |\n| S2 | (1,1) | | |\n| S3 | | | |", "1 header, 2 term-index"],
+])("the pasted %j has three members, and the notes %j", (text, notes) => {
+  const read = parseLogs(text);
+  expect(read).toMatchObject({ logs: LOGS, labels: ["S1", "S2", "S3"] });
+  expect("notes" in read && read.notes.map(({ line, kind }) => `${line} ${kind}`).join(", ")).toBe(notes);
+});
+
+it.each([
+  ["1 2 3\n1 2\n1", "123 12 1"],
+  ["[1 2 3]\n(a) 1 2\n(b) 1", "123 12 1"],
+  ["S1 1 2 3\nS2 1 2\nS3 1", "123 12 1"],
+  ["leader 1 2 3\nS1 1 2\nS2 1", "123 12 1"],
+  ["1 2 3\nlog index\n1 1 2\n(a) 1 1\n(b) 1", "112 11 1"],
+  ["index: 1, 2, 3\nS1: 1, 1, 2\nS2: 1, 1", "112 11"],
+  ["index,1,2,3\nS1: 1, 1, 2\nS2: 1, 1", "112 11"],
+  ["index,1,2,3\n1,1,2\n1,1", "112 11"],
+  ["[[1,1],[2,1]]\n[[1,1]]", "11 1"],
+  ["S1\nS2 1\nS3:", " 1 "],
+  ["alice\nbob 1\ncarol", " 1 "],
+  ["Setup []\nS1 1", " 1"],
+  ["(1, 1)\n(1, 2)", "11 12"],
+  ["[[1, 1], [1, 2]]", "11 12"],
+  ["1:1 2\n2:1", "12 1"],
+  ["old leader\t1 1\nS2\t\t1", "11 1"],
+  ["| Server | 1 | 2 |\n|---|---|---|\n| 1 | 1 | 1 |\n| 2 | 1 | |", "11 1"],
+  ["| Server 1 | 1 | 1 |\n| Server 2 | 1 |", "11 1"],
+])("%j has the logs %j, and keeps them when it is shown again", (text, expected) => {
+  const logs = expected.split(" ").map((log) => Array.from(log, Number));
+  const read = parseLogs(text);
+  expect(read).toMatchObject({ logs });
+  expect("logs" in read && parseLogs(formatLogs(read))).toMatchObject({ logs });
+});
+
+it.each([
+  ["1 2 3\n(a) 1 2\n(b) 1", "Line 1: this could be a row of indexes or a log."],
+  [`Week 5\n${BODY}`, "Line 1: “Week 5” could be a heading or a member."],
+  [`Setup:\n${BODY}`, "Line 1: “Setup:” could be a heading"],
+  [`Q1\n${BODY}`, "Line 1: “Q1” could be a heading"],
+  ["Before:\nalice 1\nbob 1", "Line 1: “Before:” could be a heading"],
+  ["1 2 3\n1 1 2\n1", "If line 1 lists the indexes, label it “index”."],
+  ["a 1\nExercise 2\nb 1", "Line 2: “Exercise 2” could be a heading"],
+  [`index 4 5 6\n${BODY}`, "Line 1: the indexes must count up"],
+  [`index 1 2\n${BODY}`, "Line 2: this log has more entries than the header’s 2"],
+  ["Server term 1 2 3\nS1 1 1 1", "Line 1: the column “term”"],
+  ["index\tS1\tS2\n1\t1\t1\n2\t2\t", "Line 1: this table seems to have a row for each index."],
+  ["a b c\n1 1 1\n1 2 2", "Line 1: this table seems to have a row for each index."],
+  ["S1 1 - 2", "Line 1: an entry follows an empty cell"],
+  ["S1,1,1,2\nS2,1,,2", "Line 2: an entry follows an empty cell"],
+  ["\t1\t2\nS1\t1\t1\nS2\t\t1", "Line 3: an entry follows an empty cell"],
+  ["S1: (1,5) (1,7)", "Line 1: these entries look like pairs"],
+  ["S1: (1,x=3) (2,y=1)", "Line 1: these entries look like pairs"],
+  ["S1: (1,1,5) (2,5,7)", "Line 1: these entries look like pairs"],
+  ["S1: (1,1) (2,1)\nS2: 1 1", "Line 2: these entries look like pairs"],
   [" \n\n", "Type at least one log."],
   ["1 1\n\n(b) 1 3 2", "Line 3: term 2 at index 3 follows term 3"],
   ["1 2 3\n\n1\n1 1 3", "Line 4: term 3 begins at index 3, after other entries than on line 1."],
@@ -53,7 +146,7 @@ it("every number after a label becomes an entry, whatever separates them", () =>
   const log = fc.array(fc.integer({ min: 1, max: 1_000 }), { maxLength: 100 }).map((all) => all.sort((a, b) => a - b));
   fc.assert(
     fc.property(log, separator, (terms, between) => {
-      expect(parseLogs(["(a)", ...terms].join(between))).toEqual({ logs: [terms], labels: ["(a)"] });
+      expect(parseLogs(["(a)", ...terms].join(between))).toEqual({ logs: [terms], labels: ["(a)"], notes: [] });
     }),
   );
 });

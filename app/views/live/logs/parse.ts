@@ -1,66 +1,23 @@
 /** Reads the logs of an exercise, as people type them or paste them from a paper or a spreadsheet. */
 import { flawIn, INITIAL_ENTRIES_MAX, INITIAL_TERM_MAX, MEMBERS_MAX } from "../../../../engine/index.ts";
 import { LABEL_LENGTH_MAX, type Labels } from "../../../shared/link/labels.ts";
+import { withoutHeader } from "./header.ts";
+import { withoutPairs } from "./pairs.ts";
+import type { LogsProblem, Note } from "./problems.ts";
+import { isNumber, type Row, rowsIn } from "./rows.ts";
+import { doubtfulTitle, withoutTitles } from "./titles.ts";
+import { PLACEHOLDER } from "./vocabulary.ts";
 
 export interface TypedLogs {
   readonly logs: readonly (readonly number[])[];
   readonly labels: Labels;
 }
 
-/** Lines count from 1, and include the blank ones. */
-export type LogsProblem = { readonly line: number } & (
-  | { readonly why: "no-logs" | "too-many-members" }
-  | { readonly why: "not-a-term" | "long-label" | "taken-label" | "repeated-label"; readonly text: string }
-  | { readonly why: "too-many-entries"; readonly count: number }
-  | { readonly why: "falls"; readonly index: number; readonly term: number; readonly previous: number }
-  | { readonly why: "mismatch"; readonly index: number; readonly term: number; readonly otherLine: number }
-);
-
-interface Row {
-  readonly line: number;
-  readonly label: string;
-  readonly words: readonly string[];
+export interface Reading extends TypedLogs {
+  readonly notes: readonly Note[];
 }
 
-const SEPARATORS = /[\s,;|()[\]{}]+/;
-/** A spreadsheet saves a blank row as its separators, and a list of lists has lines with only its outer brackets. */
-const BLANK = /^[\s,;|]*(?:[[\]][\s,;]*)?$/;
-/** The first that matches decides. Its group is the label, and the rest of the line has the terms. */
-const LABELS = [
-  /^([^:=]*?)\s*[:=]/,
-  /^(\([^()]*[^\d\s,;()][^()]*\)|\[\p{L}[^\]]*\])/u,
-  // A number is a label only if a list follows it, as in "(1) 1 1 2" and "1. 1 1 2".
-  /^(\(\d\)(?=[\s,;]*[\d[])|\d[.)](?=\s|$))/,
-  /^(\p{L}[^\s,;|([]*(?: \p{L}+\b)*)/u,
-];
-
-/** NFKC turns full-width digits and most full-width signs into ASCII. */
-function normalized(text: string): string {
-  return text
-    .normalize("NFKC")
-    .replaceAll("、", ",")
-    .replaceAll(/[【〔「]/g, "[")
-    .replaceAll(/[】〕」]/g, "]")
-    .replaceAll(/[\p{Cf}"“”]/gu, "");
-}
-
-function rowOf(text: string, line: number): Row {
-  const rest = text.replace(/^[\s,;|]+/, "");
-  const [whole = "", label = ""] = LABELS.map((pattern) => pattern.exec(rest)).find(Boolean) ?? [];
-  return { line, label, words: rest.slice(whole.length).split(SEPARATORS).filter(Boolean) };
-}
-
-function rowsIn(text: string): Row[] {
-  return normalized(text)
-    .split(/\r\n|[\r\n\u2028]/)
-    .flatMap((line, i) => {
-      // A run file has all its logs on one line, as in "[[1, 1], [1], []]".
-      const logs = /^\s*\[\s*\[/.test(line) ? line.split(/(?<=\])\s*,\s*(?=\[)/) : [line];
-      return logs.flatMap((log) => (BLANK.test(log) ? [] : rowOf(log, i + 1)));
-    });
-}
-
-const isTerm = (word: string): boolean => /^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= INITIAL_TERM_MAX;
+const isTerm = (word: string): boolean => isNumber(word) && Number(word) >= 1 && Number(word) <= INITIAL_TERM_MAX;
 
 /** Members are named by their place, so the label "n2" on the first log would stand beside the name "n1". */
 const isTaken = (label: string, member: number): boolean => /^n\d$/.test(label) && label !== `n${member + 1}`;
@@ -76,20 +33,59 @@ function problemOf({ line, label, words }: Row, member: number, rows: readonly R
   return words.length > INITIAL_ENTRIES_MAX ? { line, why: "too-many-entries", count: words.length } : [];
 }
 
-export function parseLogs(text: string): TypedLogs | LogsProblem {
-  const rows = rowsIn(text);
+/** Whether an entry follows an absent one. An empty cell counts only in a column in which another row has a term. */
+function hasGap({ words, cells }: Row, rows: readonly Row[]): boolean {
+  const isEmpty = (cell: string, i: number): boolean => cell === "" && rows.some((row) => isNumber(row.cells[i] ?? ""));
+  const isBeforeTerm = (all: readonly string[], first: number): boolean =>
+    first >= 0 && all.slice(first).some(isNumber);
+  return (
+    isBeforeTerm(
+      words,
+      words.findIndex((word) => PLACEHOLDER.test(word)),
+    ) || isBeforeTerm(cells, cells.findIndex(isEmpty))
+  );
+}
+
+/** Leaves one row for each member, whose words should all be terms. */
+function membersIn(text: string): { readonly rows: readonly Row[]; readonly notes: readonly Note[] } | LogsProblem {
+  const all = rowsIn(text);
+  const body = withoutTitles(all);
+  const linesOf = (kind: Note["kind"]): number[] => body.notes.flatMap((note) => (note.kind === kind ? note.line : []));
+  const table = withoutHeader(body.rows, linesOf("rule"));
+  if ("why" in table) return table;
+  const terms = withoutPairs(table.rows);
+  if ("why" in terms) return terms;
+  const titles = linesOf("title");
+  const doubt = doubtfulTitle(
+    terms.rows,
+    all.filter(({ line }) => titles.includes(line)),
+  );
+  if (doubt !== null) return doubt;
+  const broken = terms.rows.find((row) => hasGap(row, terms.rows));
+  if (broken !== undefined) return { line: broken.line, why: "gap" };
+  return {
+    rows: terms.rows.map((row) => ({ ...row, words: row.words.filter((word) => !PLACEHOLDER.test(word)) })),
+    notes: [...body.notes, ...table.notes, ...terms.notes].sort((a, b) => a.line - b.line),
+  };
+}
+
+export function parseLogs(text: string): Reading | LogsProblem {
+  const members = membersIn(text);
+  if ("why" in members) return members;
+  const { rows, notes } = members;
   if (rows.length === 0) return { line: 1, why: "no-logs" };
   const [problem] = rows.flatMap(problemOf);
   if (problem !== undefined) return problem;
   const logs = rows.map(({ words }) => words.map(Number));
   const flaw = flawIn(logs);
-  if (flaw === null) return { logs, labels: rows.map(({ label }) => label) };
+  if (flaw === null) return { logs, labels: rows.map(({ label }) => label), notes };
   const { member, index, term, other } = flaw;
   const lineOf = (row: number): number => rows[row]?.line ?? 0;
   const place = { line: lineOf(member), index, term };
+  const mayBeHeader = other === 0 && notes.some(({ kind }) => kind === "may-be-header");
   return other === undefined
     ? { ...place, why: "falls", previous: logs[member]?.[index - 2] ?? 0 }
-    : { ...place, why: "mismatch", otherLine: lineOf(other) };
+    : { ...place, why: "mismatch", otherLine: lineOf(other), mayBeHeader };
 }
 
 /** The text that `parseLogs` reads as these logs. */
@@ -97,7 +93,8 @@ export function formatLogs({ logs, labels }: TypedLogs): string {
   return logs
     .map((log, i) => {
       const label = labels[i] ?? "";
-      const terms = log.length === 0 ? "[]" : log.join(" ");
+      // Without brackets, an empty log would be a blank line, and "1 2 3" could be a header.
+      const terms = log.every((term, at) => term === at + 1) && log.length !== 1 ? `[${log.join(" ")}]` : log.join(" ");
       return label === "" ? terms : `${label}${/^\(\p{L}+\)$/u.test(label) ? "" : ":"} ${terms}`;
     })
     .join("\n");
