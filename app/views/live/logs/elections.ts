@@ -21,6 +21,7 @@
  * vote, so "1 1", "1 1", "1 2" is possible, although term 2's leader lacks an entry that a majority has. Nor need two
  * terms with one base have two leaders, because a leader may send an entry and crash before it has synced it.
  */
+import { majority } from "../../../../engine/index.ts";
 
 interface Position {
   readonly term: number;
@@ -36,8 +37,6 @@ export interface ImpossibleElection {
 }
 
 type Log = readonly number[];
-
-export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
 const lastOf = (log: Log): Position => ({ term: log.at(-1) ?? 0, index: log.length });
 const compare = (a: Position, b: Position): number => a.term - b.term || a.index - b.index;
@@ -66,7 +65,7 @@ export function impossibleElection(logs: readonly Log[]): ImpossibleElection | n
     const held = heldBefore(term, logs, bases).map(lastOf);
     const distinct = new Map(held.map((entry) => [`${entry.term} ${entry.index}`, entry]));
     const ahead = [...distinct.values()].filter((entry) => compare(entry, last) > 0).sort(compare);
-    if (logs.length - ahead.length < majorityOf(logs.length)) return { term, last, ahead };
+    if (logs.length - ahead.length < majority(logs.length)) return { term, last, ahead };
   }
   return null;
 }

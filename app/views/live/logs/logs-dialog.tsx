@@ -1,6 +1,7 @@
 /** The form in which a teacher types the logs of an exercise. */
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
 import { create } from "zustand";
+import { majority } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { startFromLogs } from "../../../playback/live/stack.ts";
 import { FIRST_SPEC } from "../../../playback/live/subjects.ts";
@@ -10,7 +11,7 @@ import { Button } from "../../../shared/ui/button.tsx";
 import controls from "../../../shared/ui/controls.module.css";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
-import { impossibleElection, majorityOf } from "./elections.ts";
+import { impossibleElection } from "./elections.ts";
 import css from "./logs.module.css";
 import { LOGS_MESSAGES } from "./messages.ts";
 import { formatLogs, parseLogs } from "./parse.ts";
@@ -52,7 +53,7 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
   const typed = parseLogs(text);
   const isRefused = hasTried && "why" in typed;
   const logs = "why" in typed ? [] : typed.logs;
-  const majority = majorityOf(logs.length);
+  const needed = majority(logs.length);
   const election = impossibleElection(logs);
 
   const start = (event: FormEvent): void => {
@@ -85,11 +86,11 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
           onChange={({ target }) => setDraft(target.value)}
         />
         <p id={note} className={controls[isRefused ? "problem" : "what"]} role={isRefused ? "alert" : undefined}>
-          {"why" in typed ? messages.problem(typed) : messages.read(logs.length, majority, Math.max(0, ...logs.flat()))}
+          {"why" in typed ? messages.problem(typed) : messages.read(logs.length, needed, Math.max(0, ...logs.flat()))}
         </p>
         {!("why" in typed) && <Preview reading={typed} />}
         <div role="status">
-          {election && <p className={css["warning"]}>{messages.impossible(election, logs.length, majority)}</p>}
+          {election && <p className={css["warning"]}>{messages.impossible(election, logs.length, needed)}</p>}
         </div>
         <div className={css["buttons"]}>
           <Button type="submit" look="solid">
