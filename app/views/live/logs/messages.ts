@@ -36,6 +36,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `The column “${shorten(note.text, QUOTED_MAX)}” is skipped: only logs can be set.`;
         case "may-be-header":
           return `${at} is read as a log. If it lists the indexes, label it “index”.`;
+        case "may-be-title":
+          return `${at} is read as a member with an empty log. If it is a title, delete it.`;
         case "may-be-pair":
           return `${at} is read as two entries, and not as one pair.`;
         case "index-term":
@@ -118,6 +120,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `已跳过“${shorten(note.text, QUOTED_MAX)}”列：只能设置日志。`;
         case "may-be-header":
           return `${at}被读作一份日志。如果它列出的是索引，请把它的标签写成“索引”。`;
+        case "may-be-title":
+          return `${at}被读作一个日志为空的成员。如果它是标题，请删除。`;
         case "may-be-pair":
           return `${at}被读作两个条目，而不是一个二元组。`;
         case "index-term":

@@ -150,3 +150,7 @@ it("every number after a label becomes an entry, whatever separates them", () =>
     }),
   );
 });
+
+it("remarks on a first line that may be a title in another language", () => {
+  expect(parseLogs("Hausaufgabe\nOslo 1 1\nLima 1")).toMatchObject({ notes: [{ line: 1, kind: "may-be-title" }] });
+});

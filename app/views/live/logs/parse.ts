@@ -4,9 +4,9 @@ import { LABEL_LENGTH_MAX, type Labels } from "../../../shared/link/labels.ts";
 import { withoutHeader } from "./header.ts";
 import { withoutPairs } from "./pairs.ts";
 import type { LogsProblem, Note } from "./problems.ts";
-import { isNumber, type Row, rowsIn } from "./rows.ts";
+import { isBracketed, isNumber, type Row, rowsIn } from "./rows.ts";
 import { doubtfulTitle, withoutTitles } from "./titles.ts";
-import { PLACEHOLDER } from "./vocabulary.ts";
+import { MEMBER_NAME, PLACEHOLDER } from "./vocabulary.ts";
 
 export interface TypedLogs {
   readonly logs: readonly (readonly number[])[];
@@ -46,6 +46,12 @@ function hasGap({ words, cells }: Row, rows: readonly Row[]): boolean {
   );
 }
 
+/** A lone word above members such as "Oslo" and "Lima" may be either. */
+function possibleTitle([first]: readonly Row[]): Note[] {
+  const isLoneWord = first?.words.length === 0 && !isBracketed(first) && !MEMBER_NAME.test(first.label);
+  return isLoneWord ? [{ line: first.line, kind: "may-be-title" }] : [];
+}
+
 /** Leaves one row for each member, whose words should all be terms. */
 function membersIn(text: string): { readonly rows: readonly Row[]; readonly notes: readonly Note[] } | LogsProblem {
   const all = rowsIn(text);
@@ -65,7 +71,9 @@ function membersIn(text: string): { readonly rows: readonly Row[]; readonly note
   if (broken !== undefined) return { line: broken.line, why: "gap" };
   return {
     rows: terms.rows.map((row) => ({ ...row, words: row.words.filter((word) => !PLACEHOLDER.test(word)) })),
-    notes: [...body.notes, ...table.notes, ...terms.notes].sort((a, b) => a.line - b.line),
+    notes: [...body.notes, ...table.notes, ...terms.notes, ...possibleTitle(terms.rows)].sort(
+      (a, b) => a.line - b.line,
+    ),
   };
 }
 

@@ -19,6 +19,6 @@ export type LogsProblem = { readonly line: number } & (
 /** A line or a column that was skipped, or a line that could have been read in another way. */
 export type Note = { readonly line: number } & (
   | { readonly kind: "title" | "rule" | "header" | "header-from-0" | "state" | "may-be-header" | "may-be-pair" }
-  | { readonly kind: "index-term" | "term-index" | "term-command" }
+  | { readonly kind: "may-be-title" | "index-term" | "term-index" | "term-command" }
   | { readonly kind: "column"; readonly text: string }
 );
