@@ -24,7 +24,7 @@ declare global {
 
 const NAME = "lockstep-story";
 const ATTRIBUTES =
-  "site story control challenge value s src at until start show act keys size speed theme sandbox stack terminal services seed members timing".split(
+  "site story control challenge value s src at until start show act keys size speed theme sandbox stack terminal services seed members timing rules".split(
     " ",
   );
 const VERBS = "play pause next back link seek do run step open set picture".split(" ");

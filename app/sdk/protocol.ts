@@ -65,6 +65,8 @@ export interface Options extends Omit<Settings, "ticks"> {
   readonly seed?: number;
   readonly members?: number;
   readonly timing?: "paper" | "wide" | "etcd";
+  /** `paper` runs the Raft sandbox without CheckQuorum, and with the paper's timer rule. */
+  readonly rules?: "check-quorum" | "paper";
 }
 
 export type Request =

@@ -55,6 +55,7 @@ it.each([
   ["seed", "9007199254740992"],
   ["seed", "0x10"],
   ["timing", "constructor"],
+  ["rules", "Paper"],
   ["speed", "2"],
   ["lang", "xx"],
   ["theme", "<script>"],

@@ -48,6 +48,12 @@ it.each([
 it.each([
   ["sandbox", {}, RAFT, { sandbox: "raft", members: "3", seed: "4", timing: "wide" }],
   ["sandbox", {}, specWith({ timing: {} }), { sandbox: "raft", members: "3", seed: "4" }],
+  [
+    "sandbox",
+    {},
+    specWith({ timing: {}, checkQuorum: false, timerRule: "paper" }),
+    { sandbox: "raft", members: "3", seed: "4", rules: "paper" },
+  ],
   ["sandbox", {}, STORE, { sandbox: "etcd", members: "3", seed: "4", timing: "etcd" }],
   [
     "sandbox",

@@ -5,6 +5,7 @@ import type { Language } from "../../../i18n/language.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import type { SharedLink } from "../../../playback/link.ts";
 import type { RunInfo } from "../../../playback/playback.ts";
+import { rulesOf } from "../../../shared/view/raft-rules.ts";
 import { isOwnStory } from "../files.ts";
 import { EMBED_MESSAGES } from "./messages.ts";
 import { attributesOfLink, type Opening, type Switch } from "./opening.ts";
@@ -90,12 +91,14 @@ function parametersOf({ view, source, externalClients }: RunInfo, spec: RunSpec)
   const screen = { sandbox: sandboxOf(spec), ...(view.stack === true && { stack: "1" }) };
   if (view.story !== undefined) return { ...screen, story: view.story };
   if (lab !== undefined || initialLogs !== undefined) return null;
+  const isPaper = rulesOf(spec.config, { ...spec.config, readOnly: "safe", broken: [] }) === "paper";
   return {
     ...screen,
     members: String(members),
     seed: String(spec.seed),
     ...(spec.config.etcd?.services === false && { services: "0" }),
     ...(typeof timing === "string" && { timing }),
+    ...(screen.sandbox === "raft" && isPaper && { rules: "paper" }),
   };
 }
 

@@ -33,7 +33,7 @@ export function entryFileOf(kind: SnippetKind): string {
 }
 
 type SourceAttribute = "story" | "at" | "control" | "value" | "challenge" | "s" | "src";
-type SandboxAttribute = "sandbox" | "stack" | "members" | "seed" | "timing" | "speed";
+type SandboxAttribute = "sandbox" | "stack" | "members" | "seed" | "timing" | "rules" | "speed";
 /** The attributes that say what an embed shows. */
 export type EmbedAttributes = {
   readonly [Name in SourceAttribute | SandboxAttribute | "terminal" | "services"]?: string;
