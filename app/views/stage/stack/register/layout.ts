@@ -6,7 +6,7 @@ import { ringIn } from "./ring.ts";
 export interface RegisterCounts {
   readonly members: number;
   readonly clients: number;
-  /** A live run has the tally of votes, and the line on invariants. */
+  /** A live run has the tally of votes, and the lines on invariants and rules. */
   readonly isLive?: boolean;
   /** The length of the longest log. Short logs get larger cells. */
   readonly entries?: number;
@@ -22,6 +22,8 @@ export interface RegisterLayout extends Layout {
   /** The line above the rows, or on a phone under them. It names the leader's indexes. */
   readonly rowsHead: Box;
   readonly votes: Box;
+  /** The line that names a live run's rules. It is under the ring, and a phone shares it with the invariants. */
+  readonly rules: Box;
   /** The members' notes stay to the left of this. */
   readonly ringEnd: number;
 }
@@ -80,7 +82,8 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
   const pitch = Math.min(PITCH.most, (rowsEnd - rowsTop) / members);
   const x = isUpright ? 0 : beside;
   const y = (rowsTop + rowsEnd - members * pitch) / 2;
-  const ringBottom = isUpright ? TOP + votesHeight : bottom;
+  const rulesHeight = isLive ? LINE : 0;
+  const ringBottom = (isUpright ? TOP + votesHeight : bottom) - rulesHeight;
   const { discs, radius, ...ring } = ringIn(
     { x: 0, y: ringTop, width: ringWidth, height: ringBottom - ringTop },
     members,
@@ -103,6 +106,7 @@ function ringLayout({ width, height: given }: Room, counts: RegisterCounts): Reg
     lines: ring,
     rowsHead: { x, y: y - LINE - 1, width: width - x, height: LINE },
     votes: { x: beside, y: TOP, width: width - beside, height: votesHeight },
+    rules: { x: 0, y: ringBottom, width: ringWidth, height: rulesHeight },
     ringEnd: beside - 2,
   };
 }
@@ -135,6 +139,7 @@ function stairsLayout({ width, height }: Room, counts: RegisterCounts): Register
     slotKind: "coin",
     rowsHead: { x: 0, y: bottom + LINE - 8, width, height: LINE },
     votes: { x: 0, y: above > 0 ? TOP : bottom + 4 * LINE, width, height: votesHeight },
+    rules: { x: 0, y: bottom + 3 * LINE - 4, width, height: isLive ? LINE : 0 },
     ringEnd: 0,
   };
 }

@@ -76,7 +76,7 @@ export function registerSceneOf(
     links: withoutCrossings(whole, options.pointed),
   };
   const adapt = (raft: RaftFaces): RaftFaces => asRing(content, layout, raft, { labels, indexes: BOTH_INDEXES });
-  const solids = [...content.places.values(), layout.votes];
+  const solids = [...content.places.values(), layout.votes, ...(layout.rules.height > 0 ? [layout.rules] : [])];
   const scene = withRaft(content, { clients: null, store: null }, solids, adapt);
   return { ...scene, layout, faces: { ...scene.faces, callers } };
 }

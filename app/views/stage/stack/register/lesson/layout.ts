@@ -125,6 +125,7 @@ function ringAlone({ width, height: given }: Room, counts: LessonCounts): Lesson
     slotKind: "edge",
     lines,
     rowsHead: NONE,
+    rules: NONE,
     votes: isBeside
       ? { x: width - tallyWidth, y, width: tallyWidth, height: height - y }
       : { x: (width - tallyWidth) / 2, y: height - under, width: tallyWidth, height: under },
@@ -227,6 +228,7 @@ function withLogs(
     slotKind: "edge",
     lines,
     rowsHead: { x, y: y - LINE, width: width - x, height: LINE },
+    rules: NONE,
     appliedWidth,
     legend: { x, y: bottom + FOOT_LINE, width: width - x, height: FOOT_LINE },
   };
