@@ -5,7 +5,7 @@
 import type { PicturedSystem } from "../../../engine/index.ts";
 import type { SandboxKind } from "../../playback/store/selectors.ts";
 import type { Problem } from "../../shared/problem.ts";
-import { writeStored } from "../../shared/storage.ts";
+import { readStored, removeStored, writeStored } from "../../shared/storage.ts";
 
 /** The editor's run is kept apart from the lock sandbox's, so that the user can return to either. */
 export type Slot = SandboxKind | "editor";
@@ -13,9 +13,10 @@ export type Slot = SandboxKind | "editor";
 /**
  * `stack-etcd` and the like have the run that the user has left for a lock on another system, so that Back returns to it.
  * `stack` is the older name of that place. A case that was only viewed has a place of its own too, so that it survives a
- * reload without replacing its sandbox's last run.
+ * reload without replacing its sandbox's last run. `kept-KEY` has a run that shares its sandbox with a neighbour in the
+ * history, as the runs before and after a switch of Raft's rules do.
  */
-export type Place = Slot | "stack" | `stack-${PicturedSystem}` | `${Slot}-case`;
+export type Place = Slot | "stack" | `stack-${PicturedSystem}` | `${Slot}-case` | `kept-${string}`;
 
 type Reason = Extract<Problem, { kind: "saved-run" }>["why"];
 
@@ -32,6 +33,10 @@ interface LostRun {
   readonly lost: Reason;
 }
 
+export const KEPT_MAX = 12;
+const KEPT_NAME = "lockstep-kept-runs";
+
+let keptInMemory: readonly string[] | undefined;
 const inMemory = new Map<Place, SavedRun>();
 const nameOf = (slot: Place): string => `lockstep-run-${slot}`;
 
@@ -41,9 +46,27 @@ export function saveRun(slot: Place, run: SavedRun, hasPasswords: boolean): void
   if (!store(slot, hasPasswords ? { key, lost: "passwords" } : run)) store(slot, { key, lost: "too-large" });
 }
 
+/** The keys of the runs that have a place of their own, oldest first. */
+export function keptKeys(): readonly string[] {
+  const keys = keptInMemory ?? readStored("sessionStorage", KEPT_NAME);
+  return Array.isArray(keys) ? keys : [];
+}
+
+/** Gives a run a place of its own. The oldest such run makes way, so that these places cannot fill the storage. */
+export function keepRun(key: string): void {
+  const keys = [...keptKeys().filter((other) => other !== key), key];
+  keptInMemory = keys.slice(-KEPT_MAX);
+  writeStored("sessionStorage", KEPT_NAME, keptInMemory);
+  for (const oldest of keys.slice(0, -KEPT_MAX)) {
+    inMemory.delete(`kept-${oldest}`);
+    removeStored("sessionStorage", nameOf(`kept-${oldest}`));
+  }
+}
+
 /** Forgets the runs in memory, as a reload does. Tests use this. */
 export function forgetRuns(): void {
   inMemory.clear();
+  keptInMemory = undefined;
 }
 
 function store(slot: Place, value: SavedRun | LostRun): boolean {

@@ -13,8 +13,9 @@ import { etcdMirror, labView } from "../../playback/store/testing.ts";
 import type { HistoryEntry } from "../../shared/url/history.ts";
 import { useEditorState } from "./editor-state.ts";
 import type { Opening } from "../../playback/live/opening.ts";
-import { forgetRuns, loadRun, saveRun } from "./saved-runs.ts";
+import { forgetRuns, KEPT_MAX, loadRun, saveRun } from "./saved-runs.ts";
 import { editParameter, plainSandbox, urlOf, withStack } from "./session-urls.ts";
+import { switchRules } from "./switch-rules.ts";
 
 const SITE = "https://a.example/";
 const RUN = "session-test";
@@ -137,6 +138,7 @@ describe("a sandbox's URL", () => {
     "&story=lease",
     "&members=3",
     "&timing=etcd",
+    "&rules=paper",
     "&seed=1",
     "&speed=1",
     "&services=0",
@@ -306,6 +308,69 @@ describe("a case that was only viewed", () => {
     await vi.advanceTimersByTimeAsync(0);
     expect(history.state.runKey).not.toBe("old");
     expect([loadRun("labs")?.key, loadRun("labs-case")?.key]).toEqual(["old", history.state.runKey]);
+  });
+});
+
+describe("a switch of Raft's rules", () => {
+  const keptRuns = (): string[] => [...stored.keys()].filter((name) => name.startsWith("lockstep-run-kept-"));
+
+  it("keeps the cluster, and names it in the URL", async () => {
+    const session = await start("?sandbox=raft&members=3&timing=wide&seed=9");
+    const { config } = state().spec;
+    await switchRules(session, player, "paper");
+    expect(state().spec).toStrictEqual({ seed: 9, config: { ...config, checkQuorum: false, timerRule: "paper" } });
+    expect([path(), state().playing]).toEqual(["?sandbox=raft&rules=paper&members=3&timing=wide&seed=9", true]);
+    await switchRules(session, player, "check-quorum");
+    expect(state().spec).toStrictEqual({ seed: 9, config });
+  });
+
+  it("keeps typed logs with their labels, and waits for the first timeout", async () => {
+    const session = await start("?sandbox=raft");
+    const initialLogs = [[1], [1, 2]];
+    change({ spec: { seed: 1, config: { ...DEFAULT_CONFIG, members: 2, initialLogs } }, labels: ["a", "b"] });
+    await switchRules(session, player, "paper");
+    expect(state()).toMatchObject({ spec: { config: { initialLogs } }, labels: ["a", "b"], playing: false });
+  });
+
+  it("leaves each run to its own history entry, also after a reload", async () => {
+    const session = await start("?sandbox=raft");
+    const entries: [string, HistoryEntry][] = [];
+    for (const rules of ["paper", "check-quorum", "paper"] as const) {
+      entries.push([path(), history.state]);
+      await switchRules(session, player, rules);
+    }
+    for (const [url, entry] of entries) {
+      for (const cleanup of cleanups.splice(0)) cleanup();
+      forgetRuns();
+      await start(url, entry);
+      expect([calls.at(-1), history.state.runKey]).toEqual(["saved", entry.runKey]);
+    }
+  });
+
+  it("keeps only the latest runs", async () => {
+    const methods = {
+      getItem: (name: string) => stored.get(name) ?? null,
+      setItem: stored.set.bind(stored),
+      removeItem: stored.delete.bind(stored),
+    };
+    const listed = {
+      ownKeys: () => [...stored.keys()],
+      getOwnPropertyDescriptor: () => ({ enumerable: true, configurable: true }),
+    };
+    vi.stubGlobal("sessionStorage", new Proxy(methods, listed));
+    const session = await start("?sandbox=raft");
+    for (let i = 0; i < KEPT_MAX + 3; i++) await switchRules(session, player, "paper");
+    expect(keptRuns()).toHaveLength(KEPT_MAX);
+  });
+
+  it.each([
+    [false, "?sandbox=raft&rules=paper"],
+    [true, "?sandbox=raft"],
+  ])("is kept by Reset unless CheckQuorum is on again (%s)", async (checkQuorum, after) => {
+    const session = await start("?sandbox=raft&rules=paper&seed=3");
+    change({ view: { ...state().view, settings: { preVote: false, checkQuorum, readOnly: "safe", broken: [] } } });
+    await session.reset();
+    expect(path()).toBe(after);
   });
 });
 

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { type Candidacy, majority, type MemberState, type Micros } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -6,6 +6,7 @@ import { labelOf, type Labels } from "../../../shared/link/labels.ts";
 import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import css from "./tally.module.css";
 import {
+  blamesCheckQuorum,
   explainGrants,
   explainIgnoredElection,
   explainVotes,
@@ -39,9 +40,12 @@ export function TallyCard({
   isCompact = false,
   labels,
   explainsGrants = false,
+  offer,
 }: {
   readonly labels?: Labels | undefined;
   readonly explainsGrants?: boolean;
+  /** Shown while the card says that CheckQuorum made a voter ignore a request. */
+  readonly offer?: ReactNode;
   /** It fills a box of the picture, and scrolls if the reasons are longer than that. */
   readonly isCompact?: boolean;
   readonly candidacies: readonly Candidacy[];
@@ -79,6 +83,7 @@ export function TallyCard({
             member={members.find(({ id }) => id === shown.candidate)}
           />
         ))}
+        {shown && blamesCheckQuorum(shown, candidacies) && offer}
       </div>
       <div>
         {shown &&

@@ -132,17 +132,26 @@ export function explainVotes(
   return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
 }
 
+const isIgnored = ({ votes }: Candidacy): boolean =>
+  Object.values(votes).some(({ reason }) => reason?.["rule"] === "leader-lease");
+
+function ignoredBefore(shown: Candidacy, all: readonly Candidacy[]): Candidacy | null {
+  // Split votes may lie in between, but no successful election.
+  const before = all.findLast((one) => one.term < shown.term && !one.pre && (one.outcome === "won" || isIgnored(one)));
+  return before === undefined || before.outcome === "won" || isIgnored(shown) ? null : before;
+}
+
+/** Whether the tally has a sentence about a request that was ignored because of CheckQuorum. */
+export const blamesCheckQuorum = (shown: Candidacy, all: readonly Candidacy[]): boolean =>
+  isIgnored(shown) || ignoredBefore(shown, all) !== null;
+
 /**
  * Explains an election that the voters ignored just before this one. Its higher term deposes the leader, so the next
  * election replaces its tally within one timeout, which is too soon to read it.
  */
 export function explainIgnoredElection(language: Language, shown: Candidacy, all: readonly Candidacy[]): string | null {
-  const isIgnored = ({ votes }: Candidacy): boolean =>
-    Object.values(votes).some(({ reason }) => reason?.["rule"] === "leader-lease");
-  // Split votes may lie in between, but no successful election.
-  const before = all.findLast((one) => one.term < shown.term && !one.pre && (one.outcome === "won" || isIgnored(one)));
-  if (before === undefined || before.outcome === "won" || isIgnored(shown)) return null;
-  return RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
+  const before = ignoredBefore(shown, all);
+  return before && RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
 }
 
 function describeReason(language: Language, candidate: string, voter: ProcessId, reason: Note["figures"]): string {

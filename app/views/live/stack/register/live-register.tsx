@@ -18,6 +18,7 @@ import { registerCounts, type RegisterScene, registerSceneOf } from "../../../st
 import { registerStack } from "../../../stage/stack/register/stack.ts";
 import { InvariantStatus } from "../../panels/invariant-status.tsx";
 import { describeEntry } from "../../raft/log-entries.ts";
+import { PaperRulesOffer, RulesSwitch } from "../../raft/rules-switch.tsx";
 import { TallyCard } from "../../raft/tally-card.tsx";
 import type { LiveSystem } from "../live-system.ts";
 import { Column, MovingPicture } from "../picture/column.tsx";
@@ -81,7 +82,7 @@ function RegisterPicture({ layers, cause, room }: Props) {
   );
 }
 
-/** The latest election's votes, and whether the invariants hold. */
+/** The latest election's votes, whether the invariants hold, and which rules run. */
 function Checks({
   scene: { view, layout },
   isExercise,
@@ -91,7 +92,7 @@ function Checks({
 }) {
   const showPanel = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
-  const { votes, rowsHead, isPhone } = layout;
+  const { votes, rules, rowsHead, isPhone } = layout;
   const { voters, learners } = confOf(view);
   const isAnyAbsent = [...voters, ...learners].some((id) => !view.members.has(id));
   const labels = useRunState((state) => state.labels);
@@ -100,9 +101,17 @@ function Checks({
     <TallyCard
       isCompact
       candidacies={view.candidacies}
+      offer={<PaperRulesOffer />}
       explainsGrants={isExercise && view.settings.broken.length === 0}
       {...{ view, members, labels }}
     />
+  );
+  const invariants = hasDrawers ? (
+    <button type="button" onClick={() => showPanel("rules")}>
+      <InvariantStatus />
+    </button>
+  ) : (
+    <InvariantStatus />
   );
   return (
     <>
@@ -110,17 +119,16 @@ function Checks({
         {isAnyAbsent && <Unstarted />}
         {isExercise ? <FirstElection>{tally}</FirstElection> : tally}
       </div>
-      <div
-        className={css["invariants"]}
-        style={boxStyle(isPhone ? { ...rowsHead, y: rowsHead.y + 2 * rowsHead.height + 4 } : rowsHead)}
-      >
-        {hasDrawers ? (
-          <button type="button" onClick={() => showPanel("rules")}>
-            <InvariantStatus />
-          </button>
-        ) : (
-          <InvariantStatus />
-        )}
+      {!isPhone && (
+        <div className={css["line"]} style={boxStyle(rowsHead)}>
+          {invariants}
+        </div>
+      )}
+      <div className={css["line"]} style={boxStyle(rules)}>
+        {isPhone && invariants}
+        <div className={css["rules"]}>
+          <RulesSwitch room={isPhone ? rules.width / 2 : rules.width} />
+        </div>
       </div>
     </>
   );
