@@ -5,7 +5,7 @@ import { expect, test } from "./harness.ts";
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const headline = (page: Page) => page.locator("[data-headline]");
-const log = (page: Page, id: string) => page.locator(`[data-log=${id}]`);
+const written = (page: Page, id: string) => page.locator(`[data-log=${id}] [data-entry]`, { hasText: "x=1" });
 /** Auto gives each step of a write and an election its time. */
 const PLAYED = { timeout: 45_000 };
 
@@ -39,10 +39,10 @@ for (const members of [3, 5]) {
     await expect(page.getByText(`Staged: ${leader} appends “x=1”`)).toBeVisible();
     await expect(button(page, "Play")).toBeVisible(PLAYED);
     await expect(page.locator("[data-entry]", { hasText: "x=1" })).toHaveCount(1);
-    await expect(log(page, leader)).toContainText("x=1");
+    await expect(written(page, leader)).toHaveCount(1);
     await page.keyboard.press("r");
     await expect(member(page, leader)).not.toHaveAccessibleName(/crashed/);
-    await expect(log(page, leader)).not.toContainText("x=1", PLAYED);
+    await expect(written(page, leader)).toHaveCount(0, PLAYED);
   });
 
   test(`a stale leader of ${members} members accepts a write, which is overwritten`, tier, async ({ page }) => {
@@ -52,15 +52,14 @@ for (const members of [3, 5]) {
     await button(page, "Partition…").click();
     await button(page, "Partition").click();
     await button(page, `Write to ${leader}`).click(PLAYED);
-    await expect(log(page, leader)).toContainText("x=1", PLAYED);
+    await expect(written(page, leader)).toHaveCount(1, PLAYED);
     await button(page, "Heal").click();
-    await expect(log(page, leader)).not.toContainText("x=1", PLAYED);
+    await expect(written(page, leader)).toHaveCount(0, PLAYED);
   });
 }
 
 test("a member's menu has its timer, and the help lists the keys", async ({ page }) => {
-  await page.goto("/?sandbox=raft&autoplay=0");
-  await page.keyboard.press("ArrowRight");
+  await open(page, "members=5");
   await member(page, "n2").click({ button: "right" });
   await expect(page.getByRole("menu")).toContainText(/times out in \d+ ms/);
   await page.keyboard.press("Escape");

@@ -11,7 +11,7 @@ import type { Session } from "./session.ts";
 
 export async function switchRules(session: Session, player: LivePlayback, rules: RaftRules): Promise<void> {
   const { spec: before, labels } = readRunState(player.runId);
-  const spec: RunSpec = { ...before, config: withRules(before.config, rules) };
+  const spec: RunSpec = { seed: before.seed, config: withRules(before.config, rules) };
   await session.openBeside(urlFor(spec, rules), async (plays: boolean): Promise<void> => {
     if (spec.config.initialLogs !== undefined) await startFromLogs(player, spec, labels);
     else if ((await player.restart(spec)) && plays) player.play();
