@@ -10,7 +10,15 @@ import { etcdStack } from "../../stage/stack/etcd/stack.ts";
 import { ScriptedRun } from "../../stage/stack/testing.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../../stage/log/model.ts";
-import { followedAfter, isPartitionWaiting, type Offer, repairLabel, repairsOf, stepText } from "./choices.ts";
+import {
+  followedAfter,
+  isPartitionWaiting,
+  type Offer,
+  repairLabel,
+  repairsOf,
+  staleLeaderToWrite,
+  stepText,
+} from "./choices.ts";
 import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
 import { memberOptions } from "./etcd/system.ts";
 import { replicationOf } from "./log-facts.ts";
@@ -31,6 +39,16 @@ describe("the fault buttons", () => {
   ])("after “%s”, the repairs are %j", async (script, labels) => {
     const { view } = await ScriptedRun.of(`run; ${script}`);
     expect(repairsOf(view).map((repair) => repairLabel(repair, view, "en"))).toEqual(labels);
+  });
+
+  it.each([
+    ["at 2; split n5; at 2.01", null],
+    ["at 2; split n5; at 3", "n5"],
+    ["at 2; split n5; at 3; write x=1 n5; at 3.1", null],
+    ["at 2; split n5; at 3; heal; at 4", null],
+  ])("after “%s” without CheckQuorum, a write is offered to %s", async (script, stale) => {
+    const { view } = await ScriptedRun.of(`run raft checkQuorum=false; ${script}`);
+    expect(staleLeaderToWrite(view)).toBe(stale);
   });
 
   it("act on a key press and a first click, but not on further clicks", () => {

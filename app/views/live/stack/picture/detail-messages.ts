@@ -8,7 +8,7 @@ export const DETAIL_MESSAGES = defineMessages({
       votedFor: "voted for",
       lastEntry: "last entry",
       committed: "committed",
-      timers: { election: "times out in", heartbeat: "next heartbeat in" },
+      timers: { election: "times out in", heartbeat: "heartbeat in" },
       timerStands: "stopped",
       timer: "timer",
       storeAt: "store at",
