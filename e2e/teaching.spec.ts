@@ -27,7 +27,7 @@ for (const members of [3, 5]) {
     await button(page, "Split the vote").click();
     await expect(page.getByText(`Staged: The leader, ${leader}, crashes.`)).toBeVisible();
     await expect(button(page, "Play")).toBeVisible(PLAYED);
-    await expect(headline(page)).toContainText("A split vote");
+    await expect(headline(page)).toContainText(/A split vote|The vote was split/);
   });
 
   test(`${members} members lose a write with its leader`, tier, async ({ page }) => {

@@ -64,6 +64,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "n2 starts an election",
       "Several members start elections",
       "A split vote: no candidate has 2 votes",
+      "The vote was split: nobody got 2 votes",
       "Two leaders, and only n1 can commit",
       "n1 still thinks that it leads, but it reaches no majority",
       "n2 is elected for term 1",

@@ -120,6 +120,15 @@ export const CLUSTER_RULES: readonly Rule[] = [
       ),
   ],
   [
+    /The vote was split: nobody got (\d) votes/,
+    ({ truth: { members } }, needed) => {
+      const latest = members.filter(({ term }) => members.every((other) => other.term <= term));
+      const votesFor = (id: string): number => latest.filter(({ vote }) => vote === id).length;
+      const rivals = latest.filter(({ id, vote }) => vote === id);
+      return rivals.length > 1 && rivals.every(({ id, role }) => role !== "leader" && votesFor(id) < Number(needed));
+    },
+  ],
+  [
     /Two leaders, and only (n\d) can commit/,
     ({ truth }, id) => truth.leader?.id === id && truth.members.filter(({ role }) => role === "leader").length > 1,
   ],

@@ -87,7 +87,7 @@ export function electionNews(view: Mirror, language: Language): ElectionNews | n
   if (first !== undefined && !view.status.hasQuorum) return { title: messages.noQuorum, detail: stuck, wonAt: null };
   const detail = diskNews(view, language)?.detail ?? messages.waiting;
   const split = splitVoteOf(view);
-  if (split !== null) return { title: messages.split(split.needed), detail, wonAt: null };
+  if (split?.isOver === false) return { title: messages.split(split.needed), detail, wonAt: null };
   if (first !== undefined)
     return { title: open.length > 1 ? messages.elections : messages.election(first.candidate), detail, wonAt: null };
   if (status.is === "alone") return { title: messages.alone(status.leader), detail: stuck, wonAt: null };

@@ -26,7 +26,7 @@ export const registerHeadline: HeadlineOf = (view, language, { chain } = {}) => 
   const told = chain?.kind === "write" ? entries.filter((entry) => entry === chain.entry) : entries;
   const open = told.flatMap((entry) => (isCommitted(entry) ? [] : entry.index));
   return {
-    title: split === null ? title : REGISTER_MESSAGES[language.lang].split(split.needed),
+    title: split === null ? title : REGISTER_MESSAGES[language.lang][split.isOver ? "wasSplit" : "split"](split.needed),
     detail: [
       headlineDetails(language, { ...head, commit }),
       describeUncommitted(language, view, open, chain?.kind === "write" ? chain.entry?.term : undefined),

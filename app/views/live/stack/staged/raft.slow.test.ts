@@ -58,7 +58,7 @@ describe("Split the vote", () => {
       expect(staged, variant).toMatchObject({ isSplit: true });
       expect(scripted.view.at).toBe(at);
       await scripted.player.seek(staged!.outcomeAt);
-      expect(describeStack(scripted.view, "en")[0], variant).toMatch(/^A split vote/);
+      expect(describeStack(scripted.view, "en")[0], variant).toMatch(/^A split vote|^The vote was split/);
       const { term } = scripted.view.members.get(staged!.candidates[0]!)!;
       await scripted.advance(staged!.outcomeAt + 20 * electionTimeout(scripted.view));
       expect(scripted.view.candidacies.filter((one) => one.term === term && !one.pre && one.outcome === "won")).toEqual(

@@ -7,9 +7,10 @@ export const rivalsIn = ({ candidacies }: Mirror, term: number): Candidacy[] =>
 
 /**
  * Null unless several members have campaigned in the latest term, and none of them can get a majority any more. A
- * candidate that most have refused is a follower again, and no longer counts its votes.
+ * candidate that most have refused is a follower again, and no longer counts its votes. The vote `isOver` once at most
+ * one candidate remains.
  */
-export function splitVoteOf(view: Mirror): { readonly needed: number } | null {
+export function splitVoteOf(view: Mirror): { readonly needed: number; readonly isOver: boolean } | null {
   const running = [...view.members.values()].filter(({ liveness }) => liveness === "running");
   const term = Math.max(0, ...running.map((member) => member.term));
   const candidacies = rivalsIn(view, term).filter(({ candidate }) =>
@@ -25,5 +26,8 @@ export function splitVoteOf(view: Mirror): { readonly needed: number } | null {
   const isDecided = running
     .filter(({ id }) => voters.includes(id) && candidacies.some(({ candidate }) => linked(view.cuts, id, candidate)))
     .every(({ id }) => votes.some((some) => some.includes(id)));
-  return candidacies.length > 1 && isDecided && votes.every(({ length }) => length < needed) ? { needed } : null;
+  const isOver = candidacies.filter(({ outcome }) => outcome === "open").length < 2;
+  return candidacies.length > 1 && isDecided && votes.every(({ length }) => length < needed)
+    ? { needed, isOver }
+    : null;
 }

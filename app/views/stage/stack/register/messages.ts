@@ -36,6 +36,7 @@ export const REGISTER_MESSAGES = defineMessages({
     tooFewRun: (running: number, all: number, needed: number) =>
       `No quorum: ${running} of ${all} running, ${needed} needed.`,
     split: (needed: number) => `A split vote: no candidate has ${needed} votes.`,
+    wasSplit: (needed: number) => `The vote was split: nobody got ${needed} votes.`,
   },
   zh: {
     client: (who) => `客户端 ${who}`,
@@ -72,5 +73,6 @@ export const REGISTER_MESSAGES = defineMessages({
     tooFewRun: (running, all, needed) =>
       `选不出领导者：${all} 个成员中只有 ${running} 个既未宕机也未停顿，至少需要 ${needed} 个。`,
     split: (needed) => `选票分散：没有候选者得到 ${needed} 票。`,
+    wasSplit: (needed) => `选票分散了：没有人得到 ${needed} 票。`,
   },
 });
