@@ -7,7 +7,7 @@ export const RULES_MESSAGES = defineMessages({
       "check-quorum":
         "As in etcd, a leader without a quorum steps down, and members that hear from a leader ignore vote requests. Any higher term restarts a member’s election timer.",
       paper:
-        "A cut-off leader goes on leading, and members answer every vote request. Denying a vote does not restart a member’s election timer.",
+        "A cut-off leader goes on leading, and members vote even while they hear from a leader. Denying a vote does not restart a member’s election timer. Two details remain etcd’s: a message from an older term gets no reply, and a candidate that has lost becomes a follower.",
       custom:
         "This run has its own choice of CheckQuorum, PreVote, reads, timer rule or disabled rules. Settings shows it.",
     },
@@ -20,7 +20,8 @@ export const RULES_MESSAGES = defineMessages({
     about: {
       "check-quorum":
         "与 etcd 一样，联系不上多数派的领导者会退位，还能收到领导者消息的成员会忽略投票请求。成员只要见到更高的任期就重置选举计时器。",
-      paper: "被隔离的领导者继续担任领导者，成员会答复每个投票请求。成员拒绝投票时，选举计时器继续走。",
+      paper:
+        "被隔离的领导者继续担任领导者，成员即使还能收到领导者的消息也会投票。成员拒绝投票时，选举计时器继续走。有两处细节仍与 etcd 相同：旧任期的消息得不到答复，落选的候选者会变回跟随者。",
       custom: "本次运行自行设定了 CheckQuorum、PreVote、读取方式、计时器规则或关闭的规则，详见“设置”。",
     },
     use: { "check-quorum": "改用 CheckQuorum", paper: "改用论文规则" },

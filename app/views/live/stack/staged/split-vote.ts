@@ -142,7 +142,9 @@ async function steerElection(
     }
     const voters = electorateOf(view);
     if (voters.some(({ role, term }) => role === "leader" || term > election.term)) return true;
-    if (splitVoteOf(view) !== null && rivalsIn(view, election.term).length > 1) splitAt = view.at;
+    const split = rivalsIn(view, election.term).length > 1 ? splitVoteOf(view) : null;
+    // A candidate that has lost is drawn as a follower, so the last moment with rivals tells more.
+    if (split !== null && (!split.isOver || splitAt === undefined)) splitAt = view.at;
     const isBusy = [...view.flights.values()].some(({ kind, lost }) => VOTE_KINDS.has(kind) && lost === null);
     return !isBusy && view.at > from && voters.every(({ fsyncs }) => fsyncs === 0);
   };
