@@ -180,6 +180,8 @@ async function capture(site, screenshots) {
         timeout: 60_000,
       });
       await page.mouse.move(0, 0);
+      // That move shows a talk's controls for a moment.
+      await expect(page.locator("nav[data-shown]")).toHaveCount(0);
       const path = `${PUBLIC.has(name) ? "public" : "docs/images"}/${name}.png`;
       await page.screenshot({ path: join(ROOT, path), animations: "disabled" });
       await page.close();

@@ -64,7 +64,13 @@ export function Transport({ hasSteps }: { readonly hasSteps: boolean }) {
         <Clock />
         <Masked text={pace ?? speedText(speed)}>{choice}</Masked>
       </div>
-      {hasStopped ? <Button onClick={() => void runAgain(player)}>{messages.again}</Button> : past && <PresentButton />}
+      {hasStopped ? (
+        <Button data-shortcut="" onClick={() => void runAgain(player)}>
+          {messages.again}
+        </Button>
+      ) : (
+        past && <PresentButton />
+      )}
       {isStarting && (
         <span role="status" className={css["starting"]}>
           {messages.starting}
@@ -106,7 +112,7 @@ function PresentButton() {
   const player = usePlayer();
   const head = useRunState((state) => state.headAt);
   return (
-    <button type="button" className={css["present"]} data-present="" onClick={() => void player.seek(head)}>
+    <button type="button" className={css["present"]} data-shortcut="" onClick={() => void player.seek(head)}>
       {messages.present}
     </button>
   );
