@@ -11,6 +11,7 @@ import {
   type SkippedFault,
 } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
+import { localize } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
@@ -36,7 +37,7 @@ interface Props {
 }
 
 export default function NoticeList({ shown }: Props) {
-  if ("describe" in shown) return <StagedNotice staged={shown} />;
+  if ("text" in shown) return <StagedNotice staged={shown} />;
   if ("why" in shown) return <RefusalNotice key={shown.serial} refused={shown} />;
   return "n" in shown ? <ReplayNotice goal={shown} /> : <ProblemNotices problems={shown} />;
 }
@@ -45,7 +46,7 @@ function StagedNotice({ staged }: { readonly staged: StagedMoment }) {
   const { runId } = usePlayer();
   return (
     <Notice wide onClose={() => patchRunState(runId, { staged: undefined })}>
-      {staged.describe(useLanguage())}
+      {localize(staged.text, useLanguage().lang)}
     </Notice>
   );
 }

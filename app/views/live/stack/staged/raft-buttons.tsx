@@ -1,7 +1,7 @@
 /** The Raft page's two staged moments. */
 import { useState } from "react";
 import type { Micros, Recorded } from "../../../../../engine/index.ts";
-import type { Language } from "../../../../i18n/language.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import type { LivePlayback } from "../../../../playback/live/controls.ts";
@@ -17,14 +17,14 @@ import { splitObstacle, stageSplitVote } from "./split-vote.ts";
 async function playToOutcome<Staged extends { readonly outcomeAt: Micros }>(
   player: LivePlayback,
   stage: (run: MovableRun) => Promise<Staged | null>,
-  describe: (staged: Staged, language: Language) => string,
+  describe: (staged: Staged, lang: Lang) => string,
 ): Promise<boolean> {
   const staged = await playStaged(player, stage);
   if (staged === null) return false;
   const { outcomeAt } = staged;
   const { revision, view } = readRunState(player.runId);
   patchRunState(player.runId, {
-    staged: { revision, from: view.at, to: outcomeAt, describe: (language) => describe(staged, language) },
+    staged: { revision, from: view.at, to: outcomeAt, text: [describe(staged, "en"), describe(staged, "zh-CN")] },
   });
   player.playPlan([{ to: outcomeAt, factor: 1 }]);
   return true;
@@ -37,8 +37,8 @@ function SplitVoteButton() {
   const revision = useRunState((state) => state.revision);
   const [failedIn, setFailedIn] = useState<number>();
   const stage = async (): Promise<boolean> => {
-    const isStaged = await playToOutcome(player, stageSplitVote, (staged, { lang, list }) =>
-      STAGED_MESSAGES[lang].split.arranged(staged, list(staged.candidates)),
+    const isStaged = await playToOutcome(player, stageSplitVote, (staged, lang) =>
+      STAGED_MESSAGES[lang].split.arranged(staged),
     );
     if (!isStaged) setFailedIn(revision);
     return isStaged;
@@ -61,7 +61,7 @@ function LostWriteButton() {
     const isStaged = await playToOutcome(
       player,
       (run) => stageLostWrite(run, write),
-      (staged, { lang }) => STAGED_MESSAGES[lang].loss.arranged(staged),
+      (staged, lang) => STAGED_MESSAGES[lang].loss.arranged(staged),
     );
     if (!isStaged) setFailed(write);
     return isStaged;

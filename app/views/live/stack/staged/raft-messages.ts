@@ -15,12 +15,12 @@ export const STAGED_MESSAGES = defineMessages({
         noQuorum: "No majority is running and connected, so nobody could win anyway. Repair the cluster first.",
       },
       failed: "The members do not settle on one term. Repair slow links and disks, and try again.",
-      arranged: ({ leader, isRestarted, hasHeldRequests, isSplit }: StagedSplit, candidates: string) =>
+      arranged: ({ leader, isRestarted, candidates, hasHeldRequests, isSplit }: StagedSplit) =>
         sentences(
           " ",
           "Staged:",
           leader !== null && `The leader, ${leader}, crashes${isRestarted ? " and restarts at once" : ""}.`,
-          `${candidates} time out at the same instant.`,
+          `${new Intl.ListFormat("en").format(candidates)} time out at the same instant.`,
           hasHeldRequests && "Some vote requests are delayed.",
           !isSplit && "With this run’s other faults and settings, that does not split the vote.",
         ),
@@ -52,12 +52,12 @@ export const STAGED_MESSAGES = defineMessages({
         noQuorum: "正在运行且互相连通的成员不够多数派，本来就没有人能当选。请先修复集群。",
       },
       failed: "各成员的任期迟迟不能一致。请先修复慢链路和慢磁盘，再试一次。",
-      arranged: ({ leader, isRestarted, hasHeldRequests, isSplit }, candidates) =>
+      arranged: ({ leader, isRestarted, candidates, hasHeldRequests, isSplit }) =>
         sentences(
           "",
           "已安排：",
           leader !== null && `领导者 ${leader} 宕机${isRestarted ? "并立即重启" : ""}。`,
-          `${candidates} 在同一时刻超时。`,
+          `${candidates.join("、")} 在同一时刻超时。`,
           hasHeldRequests && "部分投票请求被推迟。",
           !isSplit && "在这次运行的其他故障和设置下，选票没有分散。",
         ),
