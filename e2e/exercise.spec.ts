@@ -4,6 +4,7 @@ import { FAST } from "./clock.ts";
 import { virtualTime } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
 import { expectCleanLayout } from "./layout/check.ts";
+import { chooseInMenu } from "./header.ts";
 
 test.use({ frameClock: FAST, viewport: { width: 1_280, height: 720 } });
 
@@ -62,7 +63,7 @@ test("Figure 7 is typed, (a) times out, each vote has its reason, and the link k
 test("an embedded exercise waits for its reader, and pauses once the candidate has lost", async ({ page, hosts }) => {
   await startFrom(page, "S1: 1 1\nS2: 1 2\nS3: 1 2 2");
   await expect(button(page, "n1 S1 times out")).toBeVisible();
-  await button(page, "Embed").click();
+  await chooseInMenu(page, "Embed");
   const code = page.getByLabel("Code to paste");
   await expect(code).toHaveValue(/ s="1\./);
   const element = /<lockstep-story.*<\/lockstep-story>/s.exec(await code.inputValue())?.[0];

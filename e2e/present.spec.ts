@@ -25,6 +25,11 @@ test("a lesson leads to its talk, which shows its controls and keys, and Escape 
   await expect(controls.getByRole("button")).toHaveText(["Previous", "Next", "Notes", "Full screen", "Keys", "Exit"]);
   await slide.getByRole("heading").click();
   await expect(slide).toHaveAttribute("data-stands", "2");
+  // The controls hide again soon after the pointer has stopped.
+  await expect(async () => {
+    await page.mouse.move(300, 300, { steps: 2 });
+    await controls.getByRole("button", { name: "Previous" }).hover({ timeout: 2_000 });
+  }).toPass();
   await controls.getByRole("button", { name: "Previous" }).click();
   await expect(slide).toHaveAttribute("data-stands", "1");
 

@@ -9,7 +9,7 @@ import type { TalkStrings } from "./messages.ts";
  */
 export function bylineOf(bundle: StoryBundle | undefined, isAuthored: boolean, strings: TalkStrings): string | null {
   if (bundle?.isSelfHosted) return strings.credit;
-  if (isAuthored) return strings.authored;
   if (bundle?.caseId !== undefined) return null;
+  if (isAuthored) return strings.authored;
   return hasAuthorsWords(bundle?.own?.story) ? strings.authoredStory : null;
 }
