@@ -7,7 +7,7 @@ import { clientIds, clusterOf, type LabConfig } from "../labs/config.ts";
 import { assertLab } from "../labs/validation.ts";
 import { callIn, describeLab } from "../labs/describe.ts";
 import { LabFold } from "../labs/fold/fold.ts";
-import { systemOf } from "../labs/systems.ts";
+import { closeUpOf, systemOf } from "../labs/systems.ts";
 import { LAB_REGISTRY, LAB_PROGRAMS } from "../labs/processes.ts";
 import { buildFrom } from "../sim/program.ts";
 import type { SimulatorConfig } from "../sim/simulator.ts";
@@ -64,6 +64,7 @@ function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {
     describe: describeLab(system.describe),
     callIn: (data) => callIn(system, data),
     clients: clientIds(lab),
+    closeUp: () => closeUpOf(lab),
     folds: { ...ofServers, lab: new LabFold(lab, saved.lab, undefined, engine) },
   };
 }

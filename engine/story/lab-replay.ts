@@ -1,8 +1,11 @@
 /** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
+import type { ClientDetail, LockRecord } from "../trace/close-up.ts";
 import type { LabClientView, HostRole, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";
+
+export type * from "../trace/close-up.ts";
 
 /**
  * A lab with more clients than this is crowded. Its replay would grow quadratically with the number of clients, so it
@@ -16,6 +19,13 @@ export interface LabReplay {
   /** The servers of a system without leader election. Empty for Raft-based systems. */
   readonly hosts: Track<readonly HostSample[]>;
   readonly row: Track<VersionedRow | null>;
+}
+
+/** The details of a run of at most two clients and three servers, if its lock has a `close-up.ts`. */
+export interface CloseUpReplay {
+  /** Absent where the clients check a version, which `LabReplay.row` has. */
+  readonly record?: Track<LockRecord>;
+  readonly clients: Readonly<Record<ProcessId, Track<ClientDetail>>>;
 }
 
 export interface HostSample {

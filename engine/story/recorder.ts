@@ -6,6 +6,7 @@ import type { Micros } from "../base/units.ts";
 import { accountIn } from "../systems/all/account.ts";
 import type { Fold, ViewSample } from "../scenario/fold/fold.ts";
 import { cellOf } from "../scenario/fold/logs.ts";
+import type { Parts } from "../scenario/fold/parts.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { onClock } from "../trace/account.ts";
@@ -14,6 +15,7 @@ import { newestConf } from "../trace/quorum.ts";
 import type { Flight, MemberView } from "../trace/view.ts";
 import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
+import { CloseUpRecorder } from "./recorders/close-up.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
 import { ServersRecorder } from "./recorders/servers.ts";
@@ -34,6 +36,7 @@ export class ReplayRecorder {
   readonly #startsAt: Micros;
   readonly #servers: ServersRecorder;
   readonly #programs: ProgramsRecorder;
+  readonly #closeUp: CloseUpRecorder | undefined;
   readonly #store: StoreRecorder;
   readonly #messages = new Map<MessageId, ReplayMessage>();
   readonly #cluster: TrackWriter<ClusterSample> = [];
@@ -47,7 +50,7 @@ export class ReplayRecorder {
    * @param own for a user's own run, the span to record on the story's clock. Earlier events are recorded at its start.
    *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
    */
-  constructor(startsAt: Micros, own?: TimeSpan, isDetailed = false) {
+  constructor(parts: Parts, startsAt: Micros, own?: TimeSpan, isDetailed = false) {
     this.#isDetailed = isDetailed;
     this.#own = own;
     this.#startsAt = startsAt;
@@ -57,6 +60,8 @@ export class ReplayRecorder {
       isDetailed,
     );
     this.#programs = new ProgramsRecorder(startsAt);
+    const closeUp = parts.closeUp?.();
+    this.#closeUp = closeUp && new CloseUpRecorder(closeUp, parts, startsAt);
     this.#store = new StoreRecorder(own !== undefined);
   }
 
@@ -65,6 +70,7 @@ export class ReplayRecorder {
     const at = Math.max(this.#own?.from ?? 0, traced.at - this.#startsAt);
     this.#store.add(traced, at, state);
     this.#programs.add(traced);
+    this.#closeUp?.add(traced);
   }
 
   sample(frame: ViewSample, { logs }: State): void {
@@ -80,6 +86,7 @@ export class ReplayRecorder {
         this.#refusals.push({ at: this.#now, by, rule: String(figures["rule"]) });
     appendIfChanged(this.#cluster, this.#now, { hasQuorum: frame.status.hasQuorum, ...unusualConf(members) });
     this.#programs.sample(frame, logs);
+    this.#closeUp?.sample(frame.at);
     if (lab === undefined) this.#store.sample(frame, this.#now);
   }
 
@@ -89,6 +96,7 @@ export class ReplayRecorder {
       account: onClock(accountIn(fold.keyframe()).account, this.#startsAt, this.#own?.from ?? 0),
       servers: this.#servers.replay(),
       ...this.#programs.replay(),
+      ...(this.#closeUp && { closeUp: this.#closeUp.replay() }),
       ...this.#store.replay(),
       messages: [...this.#messages.values()],
       cluster: this.#cluster,

@@ -14,6 +14,7 @@ const INDEXES = {
   lock: { files: /^([^/]+)\/lock\.ts$/, name: "LOCK" },
   programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
   oracle: { files: /^([^/]+)\/(?:oracle|truth)\.ts$/, name: "oracle" },
+  "close-up": { files: /^([^/]+)\/close-up\.ts$/, name: "closeUp" },
   stories: { files: /^([^/]+\/stories\/[^/]+)\.ts$/, name: "STORIES" },
   comparisons: { files: /^([^/]+)\/comparisons\.ts$/, name: "COMPARISONS" },
   en: { files: /^([^/]+)\/en\.ts$/, name: "EN" },

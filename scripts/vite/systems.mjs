@@ -1,6 +1,6 @@
 /**
  * Splits the player's engine by system, so that a copy of the player can omit the systems that it does not use. The
- * engine names its systems in three modules of tables. This plugin generates a virtual module in place of each, whose
+ * engine names its systems in four modules of tables. This plugin generates a virtual module in place of each, whose
  * entries come from one optional chunk per system.
  */
 import { join } from "node:path";
@@ -91,12 +91,13 @@ async function findRegistries() {
     name,
     system: systemOfLock.get(key),
   });
-  const { programs = [], oracle = [] } = lockIndexes();
+  const { programs = [], oracle = [], "close-up": closeUps = [] } = lockIndexes();
   const servers = { CLUSTER_SYSTEMS: SYSTEM_NAMES.map(server), LOCK_SYSTEMS: BACKING_SYSTEMS.map(server) };
   return [
     { kind: "servers", file: "engine/systems/all/running.ts", tables: servers },
     { kind: "programs", file: "engine/labs/generated/programs.ts", tables: { FOUND: programs.map(ofLock) } },
     { kind: "oracles", file: "engine/labs/generated/oracle.ts", tables: { FOUND: oracle.map(ofLock) } },
+    { kind: "closeups", file: "engine/labs/generated/close-up.ts", tables: { FOUND: closeUps.map(ofLock) } },
   ];
 }
 

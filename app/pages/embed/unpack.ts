@@ -57,7 +57,7 @@ function closureOf(path: string, systems?: readonly string[]): ChunkTable["chunk
   for (const [, , ...imports] of found)
     for (const index of imports) {
       const chunk = chunks[index] ?? first;
-      const system = /^system-(\w+)-(?:servers|programs|oracles)$/.exec(chunk[0])?.[1];
+      const system = /^system-(\w+)-(?:servers|programs|oracles|closeups)$/.exec(chunk[0])?.[1];
       if (!system || !systems || systems.includes(system)) found.add(chunk);
     }
   return [...found];

@@ -6,18 +6,19 @@
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
-import type { LeaseSpec } from "./core/api.ts";
-import { decodeLease, storageKey } from "./core/storage.ts";
+import type { Lease, LeaseSpec } from "./core/api.ts";
+import { decodeLease, storageKey, withResourceVersion } from "./core/storage.ts";
 
 interface Facts {
   readonly index: number;
+  readonly lease: Lease | null;
   readonly queue: readonly QueueEntry[];
   readonly gone: ReadonlyMap<string, LockLossReason>;
 }
 
 export class LeaseOracle implements Oracle {
   readonly #key: string;
-  #facts: Facts = { index: 0, queue: [], gone: new Map() };
+  #facts: Facts = { index: 0, lease: null, queue: [], gone: new Map() };
 
   constructor(name: string) {
     this.#key = storageKey(name);
@@ -27,13 +28,18 @@ export class LeaseOracle implements Oracle {
     if (event.type !== "etcd-applied" || event.index <= this.#facts.index) return false;
     const change = event.changes.find(({ kv }) => kv.key === this.#key);
     if (change === undefined) return false;
-    const queue = change.tombstone ? [] : queueEntriesOf(decodeLease(change.kv.value).spec, at);
+    const lease = change.tombstone ? null : withResourceVersion(decodeLease(change.kv.value), change.kv.modRevision);
+    const queue = lease === null ? [] : queueEntriesOf(lease.spec, at);
     const [before] = this.#facts.queue;
     let { gone } = this.#facts;
     if (before !== undefined && before.identity !== queue[0]?.identity)
       gone = new Map(gone).set(before.identity, change.tombstone ? "deleted" : "overwritten");
-    this.#facts = { index: event.index, queue, gone };
+    this.#facts = { index: event.index, lease, queue, gone };
     return true;
+  }
+
+  get lease(): Lease | null {
+    return this.#facts.lease;
   }
 
   queue(): readonly QueueEntry[] {

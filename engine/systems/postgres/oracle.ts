@@ -43,7 +43,7 @@ export abstract class PostgresOracle implements Oracle {
   protected abstract whyLost(place: QueueEntry, before: PgServerState, now: Micros): LockLossReason;
 
   protected get primary(): PgServerState {
-    return this.#server(this.facts.primary);
+    return this.stateOn(this.facts.primary);
   }
 
   add(traced: TraceEvent): boolean {
@@ -53,7 +53,7 @@ export abstract class PostgresOracle implements Oracle {
     if (event.type === "pg-role" && event.role === "primary" && event.timeline > this.facts.timeline)
       this.facts = { ...this.facts, primary: process, timeline: event.timeline };
     else {
-      const server = this.#stateAfter(this.#server(process), traced);
+      const server = this.#stateAfter(this.stateOn(process), traced);
       if (server === null) return false;
       this.facts = { ...this.facts, servers: new Map(this.facts.servers).set(process, server) };
       // A server that boots emits all its rows again at this instant.
@@ -94,7 +94,11 @@ export abstract class PostgresOracle implements Oracle {
     this.facts = state as Facts;
   }
 
-  #server(id: ProcessId | null): PgServerState {
+  get primaryId(): ProcessId | null {
+    return this.facts.primary;
+  }
+
+  stateOn(id: ProcessId | null): PgServerState {
     return (id && this.facts.servers.get(id)) ?? NEW_SERVER;
   }
 

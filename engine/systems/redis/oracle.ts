@@ -3,6 +3,8 @@ import { type Micros, MS } from "../../base/units.ts";
 import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
+import type { Expiry } from "../../trace/close-up.ts";
+import { rateOf } from "../contract/close-up.ts";
 import { clientOf, type LockLossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
 import { textToBytes } from "./core/bytes.ts";
 import type { RedisEvent } from "./core/events.ts";
@@ -144,6 +146,14 @@ export class RedisOracle implements Oracle {
     );
   }
 
+  /** The key as one server has it, even if its time has run out. */
+  storedOn(server: ProcessId): { readonly value: string; readonly ttl: Expiry | null } | undefined {
+    const held = this.#facts.values.get(server);
+    if (held === undefined) return undefined;
+    const endsAt = this.#endOf(held, server);
+    return { value: held.value, ttl: endsAt === null ? null : { endsAt, rate: rateOf(this.#clockOf(server).state()) } };
+  }
+
   decidingServer(): ProcessId {
     return this.#facts.primary;
   }
@@ -174,9 +184,9 @@ export class RedisOracle implements Oracle {
     return this.#mode === "majority" || server === this.#facts.primary;
   }
 
-  #endOf(held: { readonly expireAt: number | null } | undefined): Micros | null {
+  #endOf(held: { readonly expireAt: number | null } | undefined, server = this.#facts.primary): Micros | null {
     const wall = held?.expireAt ?? null;
-    const clock = this.#clockOf(this.#facts.primary);
+    const clock = this.#clockOf(server);
     return wall === null ? null : clock.instantOf(wall * MS - clock.state().wallOffset);
   }
 

@@ -77,15 +77,14 @@ export function roundEnd({ roundAt, params }: Elector): Micros {
 }
 
 /** Records are compared as JSON, whose times are whole seconds, so two renewals within a second look the same. */
+export function serialized(spec: LeaseSpec): string {
+  const { holderIdentity = "", leaseDurationSeconds = 0, leaseTransitions = 0, acquireTime, renewTime } = spec;
+  const times = [wholeSeconds(acquireTime), wholeSeconds(renewTime)];
+  return [holderIdentity, leaseDurationSeconds, leaseTransitions, ...times].join();
+}
+
 export function afterReading({ raw: before }: Elector, lease: Lease, { mono }: StepContext): Partial<Elector> {
-  const { holderIdentity = "", leaseDurationSeconds = 0, leaseTransitions = 0, acquireTime, renewTime } = lease.spec;
-  const raw = [
-    holderIdentity,
-    leaseDurationSeconds,
-    leaseTransitions,
-    wholeSeconds(acquireTime),
-    wholeSeconds(renewTime),
-  ].join();
+  const raw = serialized(lease.spec);
   return { lease, error: null, ...(raw !== before && { raw, observed: lease.spec, observedAt: mono }) };
 }
 

@@ -1,8 +1,7 @@
 /** The oracle: the holder is the session that has the advisory lock. */
 import { hashtext } from "../../../systems/postgres/core/hashtext.ts";
 import { advisoryTag } from "../../../systems/postgres/core/locks.ts";
-import type { Oracle } from "../../../systems/contract/oracle.ts";
 import { SessionOracle } from "../../../systems/postgres/session-oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
-export const oracle = ({ lock }: LabConfig): Oracle => new SessionOracle(advisoryTag([hashtext(lock)]));
+export const oracle = ({ lock }: LabConfig): SessionOracle => new SessionOracle(advisoryTag([hashtext(lock)]));

@@ -1,20 +1,24 @@
 /** The oracle: the holder is the owner in the primary's row, until the row expires on that server's wall clock. */
 import type { Micros } from "../../../base/units.ts";
-import { ProcessClock } from "../../../sim/clock.ts";
-import type { LockLossReason, Oracle, QueueEntry } from "../../../systems/contract/oracle.ts";
+import { type ClockState, ProcessClock } from "../../../sim/clock.ts";
+import type { LockLossReason, QueueEntry } from "../../../systems/contract/oracle.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import { instantFrom } from "../../../systems/postgres/core/time.ts";
 import { ownerOf, type PgServerState, PostgresOracle } from "../../../systems/postgres/oracle.ts";
 import type { LabConfig } from "../../config.ts";
 
 /** Tolerates an invalid value, because a psql user may have created a different table with this name. */
-function wallIn(until: string): Micros {
+export function wallIn(until: string): Micros {
   try {
     return Number(instantFrom(until));
   } catch {
     return 0;
   }
 }
+
+/** The instant at which a server's wall clock shows this time. */
+export const expiryOf = (wall: Micros, clock: ClockState): Micros =>
+  new ProcessClock(clock).instantOf(wall - clock.wallOffset);
 
 class TableOracle extends PostgresOracle {
   /** The last expiry that was parsed. Most events leave the row as it is. */
@@ -36,7 +40,7 @@ class TableOracle extends PostgresOracle {
     const [, identity = null, until] = row ?? [];
     if (identity === null) return [];
     if (this.#expiry.text !== until) this.#expiry = { text: until ?? "", wall: wallIn(until ?? "") };
-    const expiresAt = new ProcessClock(clock).instantOf(this.#expiry.wall - clock.wallOffset);
+    const expiresAt = expiryOf(this.#expiry.wall, clock);
     const same = this.facts.places.find((place) => place.identity === identity && place.expiresAt === expiresAt);
     return [
       same ?? { identity, owner: ownerOf(identity), order: null, expiresAt, renewedAt: now, span: expiresAt - now },
@@ -49,4 +53,4 @@ class TableOracle extends PostgresOracle {
   }
 }
 
-export const oracle = ({ lock }: LabConfig): Oracle => new TableOracle(rowName("locks", lock));
+export const oracle = ({ lock }: LabConfig): PostgresOracle => new TableOracle(rowName("locks", lock));

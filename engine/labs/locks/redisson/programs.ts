@@ -2,6 +2,7 @@
 import { anyProgram, type AnyProgram } from "../../program.ts";
 import { workSteps } from "../../steps/work.ts";
 import { RedissonDriver, type RedissonRequest } from "./library/driver.ts";
+import { watchdogPeriod } from "./library/settings.ts";
 import { type Locker, newLocker, numbersIn, scriptAction, type Steps } from "./locals.ts";
 import { type RedissonLockKind, lockingSteps } from "./locking.ts";
 import { FAIR, FENCED, leaveQueue, PLAIN, renew } from "./scripts.ts";
@@ -10,7 +11,7 @@ import { unlockingSteps } from "./unlocking.ts";
 /** The watchdog continues after an error and ends when the lock is gone. It reports neither to the working thread. */
 const WATCHDOG: Steps = {
   "beat-sleep": {
-    act: ({ params }, { mono }) => ({ do: "sleep", until: mono + Math.floor(params.ttl / 3) }),
+    act: ({ params }, { mono }) => ({ do: "sleep", until: mono + watchdogPeriod(params.ttl) }),
     then: () => ({ to: "beat" }),
   },
   beat: {

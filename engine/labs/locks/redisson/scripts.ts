@@ -34,6 +34,7 @@ const UNLOCKED = 0;
 export const relatedKey = (prefix: string, lock: string): string =>
   `redisson_${prefix}:${lock.includes("{") ? lock : `{${lock}}`}`;
 export const queueOf = (lock: string): string => relatedKey("lock_queue", lock);
+export const tokenKeyOf = (lock: string): string => relatedKey("lock_token", lock);
 const channelOf = (lock: string): string => relatedKey("lock__channel", lock);
 const waitersOf = (lock: string): readonly string[] => [queueOf(lock), relatedKey("lock_timeout", lock)];
 
@@ -81,8 +82,7 @@ return {-1, redis.call('incr', KEYS[2])}`;
 /** Here `acquire` returns the time to wait and the fencing token, one of which is -1. */
 export const FENCED: LockScripts = {
   ...PLAIN,
-  acquire: ({ lock, lease, owner }) =>
-    evalCommand(ACQUIRE_FENCED, [lock, relatedKey("lock_token", lock)], lease, owner),
+  acquire: ({ lock, lease, owner }) => evalCommand(ACQUIRE_FENCED, [lock, tokenKeyOf(lock)], lease, owner),
 };
 
 /** A list holds the waiters' order, and a sorted set holds the time at which each is presumed dead. */
@@ -149,3 +149,10 @@ export const FAIR: LockScripts = {
 
 export const leaveQueue: Command = ({ lock, owner, patience }) =>
   evalCommand(LEAVE_QUEUE, waitersOf(lock), owner, patience);
+
+/** What a script does, in one word. */
+export function purposeOf(script: string): "lock" | "renew" | "unlock" | "leave" {
+  if (script === RENEW) return "renew";
+  if (script === LEAVE_QUEUE) return "leave";
+  return script === RELEASE || script === RELEASE_FAIR ? "unlock" : "lock";
+}

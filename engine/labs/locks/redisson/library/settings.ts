@@ -15,3 +15,6 @@ export const NOT_OWNER = "IllegalMonitorStateException: attempt to unlock lock, 
 export const NO_RESPONSE = "RedisResponseTimeoutException: Redis server response timeout";
 export const NOT_WRITTEN = "WriteRedisConnectionException: Unable to write command into connection";
 export const NOT_SUBSCRIBED = "RedisTimeoutException: Unable to acquire subscription lock";
+
+/** The time from one renewal to the next. */
+export const watchdogPeriod = (ttl: Micros): Micros => Math.floor(ttl / 3);
