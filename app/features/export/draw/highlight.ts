@@ -1,5 +1,5 @@
 /** Outlines the part of the stage that a caption points at. */
-import type { PartLabels } from "../../../../engine/replay.ts";
+import type { PartLabels, RecordField } from "../../../../engine/replay.ts";
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";
@@ -7,6 +7,8 @@ import type { DrawStyle } from "./style.ts";
 export interface StageFrame extends ReplayFrame {
   /** One of `highlightsOf(replay)`. */
   readonly highlight: string | undefined;
+  /** The part of the lock's record that the scene is about. */
+  readonly field?: RecordField | undefined;
   readonly labels?: PartLabels | undefined;
 }
 

@@ -14,8 +14,13 @@ import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
 import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";
 import { stringsFor } from "../../../views/stage/words/prizes.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
+import { exchangesAt, timerLinesAt } from "../../../views/story/stage/record/client-notes.ts";
+import { RECORD_MESSAGES } from "../../../views/story/stage/record/messages.ts";
+import { recordModelAt } from "../../../views/story/stage/record/record-model.ts";
 import { type CardDrawing, drawCardFrame, drawCardOrRow } from "./client-card.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
+import { type ClientNotes, drawNotes, drawRecord, linesOf } from "./record.ts";
+import { placesOfDetails } from "./record-layout.ts";
 import { drawServerRow } from "./server-row.ts";
 import type { DrawStyle } from "./style.ts";
 import { text } from "./text.ts";
@@ -30,7 +35,10 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect): S
   const isCrowd = programs.length > CARDS_MAX;
   const columns = isCrowd ? Math.min(10, programs.length) : isWide ? programs.length : 1;
   const cards = { ...box, height: box.height - FACTS_HEIGHT - 10 };
+  const record = recordModelAt(moment, style.lang);
+  const places = moment.replay.closeUp && placesOfDetails(cards, isWide, record && linesOf(record));
   const cell = (i: number): Rect =>
+    places?.clients[i]?.card ??
     cellOf(cards, i, columns, Math.ceil(programs.length / columns), isWide && !isCrowd ? 20 : 6);
   const { highlight, replay } = moment;
   // A narrow image has room for two facts, so the servers are there only if a caption points at one of them.
@@ -60,6 +68,8 @@ export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect): S
         isCrowd || !isWide ? 3 : 5,
       ),
     ]),
+    places?.clients.map(({ notes }, i) => programs[i] && drawNotes(style, notesOf(style, programs[i], moment), notes)),
+    record && places && drawRecord(style, record, moment.field, places.record),
     facts.map((one, i) => {
       const place = cellOf(strip, i, facts.length, 1, gap);
       return [fact(style, one, place), drawHighlight(style, moment, one.part, place, 8, 2)];
@@ -85,6 +95,17 @@ function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, a
   };
 }
 
+/** The low card of this layout leaves out the client's fault, so its notes have it. */
+function notesOf(style: DrawStyle, program: ProgramSnapshot, moment: StageFrame): ClientNotes {
+  const { replay, at } = moment;
+  const strings = RECORD_MESSAGES[style.lang];
+  const { fault } = drawingOf(style, program, moment);
+  return {
+    states: [...(fault === null ? [] : [fault]), ...timerLinesAt(strings, replay, program.id, at)],
+    exchanges: exchangesAt(strings, replay, program.id, at),
+  };
+}
+
 function drawTile(style: DrawStyle, card: CardDrawing, isDone: boolean, box: Rect): Shapes {
   const type = { size: 14, bold: !isDone, fill: isDone ? style.mark : style.ink, room: box.width - 4 };
   return [
@@ -107,11 +128,12 @@ interface Fact {
 function factsOf(style: DrawStyle, { replay, at, highlight, labels }: StageFrame): Fact[] {
   const strings = stringsFor(style.strings, replay);
   const holders = holderNames(strings, replay, at);
+  const row = rowAt(replay, at);
   const facts: Fact[] = [
     {
       part: "lock",
-      name: strings.theLock,
-      is: rowAt(replay, at)?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders)),
+      name: row === null ? strings.theLock : `${strings.theLock} · ${strings.lab.version(row.version)}`,
+      is: row?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders)),
     },
   ];
   if (replay.programs.length > CARDS_MAX && highlight !== "file")

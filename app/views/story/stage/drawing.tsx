@@ -8,6 +8,7 @@ import { Hosts } from "./hosts.tsx";
 import { Queue } from "./queue.tsx";
 import { LockStatusBadge, SharedFile } from "./lock-status.tsx";
 import { ProgramCard } from "./program-card.tsx";
+import { RecordCard } from "./record/record-card.tsx";
 import { serverCountOf } from "./server-count.ts";
 import { ServerRow } from "./server-row.tsx";
 import css from "./stage.module.css";
@@ -18,6 +19,7 @@ export function Drawing() {
   const { programs, servers } = replay;
   const hasHosts = hostsAt(replay, 0).length > 0;
   const layout = programs.length <= 2 && hasFile(replay) ? "pair" : programs.length > CARDS_MAX ? "crowd" : "row";
+  const hasRecord = layout === "pair" && replay.closeUp?.record !== undefined;
   return (
     <section
       className={css["stage"]}
@@ -25,12 +27,15 @@ export function Drawing() {
       data-servers={serverCountOf(servers.length)}
       style={{ "--servers": servers.length }}
       data-layout={layout}
+      data-has-requests={replay.closeUp && ""}
+      data-has-record={hasRecord ? "" : undefined}
     >
       <div className={css["capsule"]} data-hosts={hasHosts ? "" : undefined}>
         <LockStatusBadge />
         {layout !== "pair" && <Queue />}
-        {hasHosts ? <Hosts /> : <ServerRow />}
+        {hasHosts ? <Hosts showsSessions={!hasRecord} /> : <ServerRow />}
       </div>
+      {hasRecord && <RecordCard />}
       {layout === "crowd" ? <Crowd /> : <Cards inRow={layout === "row"} />}
     </section>
   );

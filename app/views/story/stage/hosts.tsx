@@ -13,7 +13,7 @@ import { useHighlight } from "./use-highlight.ts";
 import { useLabels } from "./use-labels.ts";
 
 /** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
-export function Hosts() {
+export function Hosts({ showsSessions }: { readonly showsSessions: boolean }) {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const { replay, at } = useReplayFrame();
@@ -54,7 +54,7 @@ export function Hosts() {
           </button>
         );
       })}
-      {sessions && <Sessions sessions={sessions} />}
+      {showsSessions && sessions && <Sessions sessions={sessions} />}
     </div>
   );
 }

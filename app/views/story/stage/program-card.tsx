@@ -19,6 +19,7 @@ import { cardAt } from "./card-text.ts";
 import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
+import { Requests } from "./record/requests.tsx";
 import { useHighlight } from "./use-highlight.ts";
 import { useLabels } from "./use-labels.ts";
 
@@ -62,6 +63,7 @@ export function ProgramCard({ program, side }: Props) {
         {token === null ? null : <b className={css["token"]}>{strings.token(token)}</b>}
         {version === undefined ? null : <b className={css["token"]}>{strings.lab.version(version)}</b>}
       </ClientCard>
+      <Requests id={program.id} />
       {hasFile(replay) ? <WritePath program={program} token={token} /> : null}
     </div>
   );
@@ -105,8 +107,8 @@ const LOST_MARKER_SECONDS = 5;
 function Wire({ program: { id, samples, wire } }: { readonly program: ProgramReplay }) {
   const strings = useStoryStrings();
   const { replay, at, timeScale, playbackTime } = useReplayFrame();
-  // Requests are labelled if the story shows the program's own lines.
-  const showsLabels = useReplayPlayback().story.script.staging?.lines !== undefined;
+  // Requests are labelled if the story shows the program's own lines, unless a list on the wire has them.
+  const showsLabels = useReplayPlayback().story.script.staging?.lines !== undefined && replay.closeUp === undefined;
   const isCut = isUnreachable(replay, id, at);
   const isLost = wire.some(
     (one) => one.lost && one.at <= at && playbackTime - playbackTimeAt(timeScale, one.at) < LOST_MARKER_SECONDS,

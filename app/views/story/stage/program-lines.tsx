@@ -1,10 +1,13 @@
 import { isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
 import { type Replay, servedBy, type ProgramReplay, valueAt } from "../../../../engine/replay.ts";
+import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { programSteps } from "../../stage/lock/program-steps.ts";
 import { useStoryStrings, type StoryStrings } from "../../stage/words/strings.ts";
 import { stringsFor } from "../../stage/words/prizes.ts";
 import css from "./programs.module.css";
+import { timerLinesAt } from "./record/client-notes.ts";
+import { RECORD_MESSAGES } from "./record/messages.ts";
 
 interface Line {
   readonly mark: "✓" | "→" | "·" | "✕" | "‖";
@@ -31,15 +34,28 @@ export function ProgramLines({ program }: { readonly program: ProgramReplay }) {
     frozen === undefined
       ? lines
       : withPauseLine(lines, strings.frozenHere(Math.floor((at + 1 - frozen.from) / SECOND)));
+  const timers = timerLinesAt(useMessages(RECORD_MESSAGES), replay, program.id, at);
   return (
     <ol className={css["lines"]} data-own={own === undefined ? undefined : ""}>
-      {shown.map(({ mark, text }) => (
+      {withRoomFor(timers.length, shown).map(({ mark, text }) => (
         <li key={text} data-mark={mark} className={mark === "‖" ? css["frozen"] : undefined}>
+          {text}
+        </li>
+      ))}
+      {timers.map((text) => (
+        <li key={text} className={css["timer"]}>
           {text}
         </li>
       ))}
     </ol>
   );
+}
+
+/** The first steps give way to the timer's lines. The line of a pause stays. */
+function withRoomFor(timers: number, lines: readonly Line[]): readonly Line[] {
+  const surplus = timers === 0 ? 0 : Math.max(0, lines.length + timers - ROWS);
+  const dropped = lines.filter(({ mark }) => mark !== "‖").slice(0, surplus);
+  return lines.filter((line) => !dropped.includes(line));
 }
 
 function withPauseLine(lines: readonly Line[], text: string): Line[] {

@@ -50,16 +50,19 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         ],
         claims: [all(holds(A), called(A, "POST"), called(A, "PUT", 2)), always(holds(A))],
         show: "lock",
+        still: 2.2, // the first update after a wait has been answered
+        field: "holder",
       },
       {
         when: waits(B),
         title: ["B reads it, and counts.", "B 一边读，一边计时。"],
         text: [
-          "No server expires a Lease. B may take it once it has seen no change for 15 seconds, by its own clock.",
-          "服务器不会让 Lease 过期。B 按自己的时钟，连续 15 秒没看到变化，就可以接手。",
+          "No server deletes an old Lease. For B it has expired once B has seen no change for 15 seconds, by its own clock.",
+          "服务器不会删除旧的 Lease。B 按自己的时钟，连续 15 秒没看到变化，就认为它过期了。",
         ],
         claims: [all(called(B, "GET"), { is: "lease", who: A, seconds: 15 }), always(holds(A)), never(believes(B))],
         show: "lock",
+        field: "duration",
       },
       {
         when: 4.5,
@@ -84,6 +87,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         ],
         claims: [always(PAUSED), all(called(B, "PUT"), holds(B))],
         show: "lock",
+        field: "resourceVersion",
         pace: [{ from: called(B, "PUT"), to: believes(B), seconds: 4 }],
       },
       {
@@ -95,6 +99,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         ],
         claims: [always(holds(B)), always(wronglyBelieves(A))],
         show: "lock",
+        field: "holder",
       },
       {
         chapter: {
@@ -130,6 +135,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         ],
         claims: [all({ is: "overlap" }, holds(B), not(expired(A))), always(CUT_OFF), never(paused(A))],
         show: "lock",
+        field: "holder",
         pace: [{ from: believes(B), to: not(believes(A)), seconds: 4 }],
         until: 15,
       },
@@ -144,8 +150,8 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         when: believes(B),
         title: ["The file refuses A.", "文件拒绝了 A。"],
         text: [
-          "Each pod sends the Lease’s count with its writes. A paused with 0, and the file has seen B’s 1. You have to add this yourself, and deleting the Lease resets the count.",
-          "每个 Pod 写入时都带上这个计数。A 带着 0 停顿，而文件已经见过 B 的 1。这一步需要你自己实现，而且删除 Lease 会让计数归零。",
+          "Each pod sends leaseTransitions with its writes. A paused with 0, and the file has seen B’s 1. You have to add this yourself, and deleting the Lease resets the count.",
+          "每个 Pod 写入时都带上 leaseTransitions。A 带着 0 停顿，而文件已经见过 B 的 1。这一步需要你自己实现，而且删除 Lease 会让计数归零。",
         ],
         claims: [
           { is: "token", who: A, token: "0" },
@@ -154,6 +160,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
           NO_LOST_UPDATE,
         ],
         show: "lock",
+        field: "transitions",
         pace: [{ from: { is: "runs", who: A }, to: 22.03, seconds: 5 }],
         until: 23,
       },

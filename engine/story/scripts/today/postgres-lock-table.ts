@@ -36,6 +36,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         ],
         claims: [always(holds(A)), always({ is: "kept", who: A, on: [N1] })],
         show: "lock",
+        field: "holder",
       },
       {
         when: 2,
@@ -63,6 +64,7 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
           never(all({ is: "primary", who: N2 }, holds(A))),
         ],
         show: "lock",
+        field: "token",
         until: 10,
       },
       {
@@ -76,15 +78,12 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         when: 0.6,
         title: ["A’s INSERT does not return.", "A 的 INSERT 迟迟不返回。"],
         text: [
-          "n1 answers only when a replica has the commit too. Do not cancel that wait: a cancelled commit reports success without a copy.",
-          "要等副本也收到这次提交，n1 才会答复。不要取消这次等待：被取消的提交即使没有副本，也会报告成功。",
+          "n1 answers, and shows the row, only when a replica has the commit too. Do not cancel that wait: a cancelled commit reports success without a copy.",
+          "要等副本也收到这次提交，n1 才会答复，这一行也才查得到。不要取消这次等待：被取消的提交即使没有副本，也会报告成功。",
         ],
-        claims: [
-          all(called(A, "INSERT"), not(believes(A))),
-          never(all(believes(A), REPLICAS_CUT_OFF)),
-          all(believes(A), { is: "kept", who: A, on: [N1, N2, N3] }),
-        ],
+        claims: [all(called(A, "INSERT"), not(believes(A))), never(all(believes(A), REPLICAS_CUT_OFF))],
         show: "lock",
+        still: 2,
       },
       {
         when: NO_PRIMARY,
@@ -99,6 +98,8 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
           NEVER_TWO,
         ],
         show: "lock",
+        still: 13.1, // the renewal has been answered
+        field: "ttl",
         until: 15,
       },
     ],

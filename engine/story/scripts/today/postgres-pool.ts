@@ -36,6 +36,7 @@ export const POSTGRES_POOL: ScriptedStory = {
         ],
         claims: [always(holds(A)), session(null, A)],
         show: "lock",
+        field: "holder",
       },
       {
         when: 2,
@@ -46,16 +47,18 @@ export const POSTGRES_POOL: ScriptedStory = {
         ],
         claims: [always(believes(A)), always(session(null, A))],
         show: "lock",
+        field: "holder",
       },
       {
         when: waits(B),
         title: ["B gets the same session.", "B 拿到了同一个会话。"],
         text: [
-          "A session may take its own lock again. So PostgreSQL says yes, at once.",
-          "会话可以重复获取自己的锁，所以 PostgreSQL 立刻同意了。",
+          "A session may take its own lock again, so PostgreSQL says yes at once. But A has not released it.",
+          "会话可以重复获取自己的锁，所以 PostgreSQL 立刻同意了。可 A 还没有释放它。",
         ],
         claims: [all(session(null, A, B), { is: "overlap" })],
         show: "lock",
+        field: "holder",
         pace: [{ to: believes(B), seconds: 3 }],
       },
       {
@@ -87,6 +90,7 @@ export const POSTGRES_POOL: ScriptedStory = {
         ],
         claims: [all(session(A, A), session(B), { is: "next", who: B }), never(session(null, A)), never(session(B, A))],
         show: "lock",
+        field: "holder",
       },
       {
         when: done(A),
@@ -94,6 +98,7 @@ export const POSTGRES_POOL: ScriptedStory = {
         text: ["The lock goes to B, and a clean session to the pool.", "锁交给 B，会话干干净净地回到池中。"],
         claims: [all(session(null), session(B, B), believes(B)), NEVER_TWO],
         show: "lock",
+        field: "otherSession",
         until: 10,
       },
       {
@@ -112,6 +117,7 @@ export const POSTGRES_POOL: ScriptedStory = {
         ],
         claims: [all(session(A, A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
+        field: "waiter",
       },
       {
         when: session(null, A),
@@ -122,6 +128,7 @@ export const POSTGRES_POOL: ScriptedStory = {
         ],
         claims: [always(holds(A)), never(believes(A)), always(waits(B))],
         show: "lock",
+        field: "holder",
         until: 15,
       },
     ],

@@ -38,6 +38,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         ],
         claims: [all(holds(A), { is: "next", who: B }), always(holds(A)), never(believes(B))],
         show: "lock",
+        field: "waiter",
       },
       {
         when: PAUSED,
@@ -48,6 +49,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         ],
         claims: [always(PAUSED), always(holds(A)), always(waits(B)), always(CONNECTED)],
         show: "lock",
+        field: "holder",
       },
       {
         when: 12,
@@ -64,6 +66,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         text: ["The transaction is rolled back, and B’s query returns.", "事务被回滚，B 的查询随即返回。"],
         claims: [believes(B), never(holds(A))],
         show: "lock",
+        field: "holder",
         until: 18,
       },
       {
@@ -77,11 +80,12 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         when: PAUSED,
         title: ["Ten idle seconds are allowed.", "最多空闲十秒。"],
         text: [
-          "Then the server ends A’s session, and B gets the row.",
-          "时间一到，服务器就结束 A 的会话，B 得到这一行。",
+          "That is idle_in_transaction_session_timeout. Then the server ends A’s session, and B gets the row.",
+          "这就是 idle_in_transaction_session_timeout。时间一到，服务器就结束 A 的会话，B 得到这一行。",
         ],
         claims: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), wronglyBelieves(A)), always(PAUSED)],
         show: "lock",
+        field: "timeout",
       },
       {
         when: 14,
@@ -110,6 +114,7 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         ],
         claims: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
         show: "lock",
+        field: "token",
       },
       {
         when: 14,

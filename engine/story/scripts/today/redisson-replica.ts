@@ -73,6 +73,8 @@ export const REDISSON_REPLICA: ScriptedStory = {
         text: ["n2 takes over, and gives it to B. A keeps working.", "n2 接任主节点，把锁给了 B。A 还在继续工作。"],
         claims: [all({ is: "primary", who: N2 }, holds(B), wronglyBelieves(A)), always(believes(A))],
         show: "lock",
+        still: believes(B),
+        field: "holder",
         until: 8.5,
       },
       {
@@ -98,6 +100,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
         text: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
         claims: [all({ is: "primary", who: N2 }, believes(A), waits(B)), never(believes(B)), NEVER_TWO],
         show: "lock",
+        field: "holder",
         until: 8.5,
       },
       {
@@ -126,6 +129,7 @@ export const REDISSON_REPLICA: ScriptedStory = {
         ],
         claims: [all({ is: "overlap" }, { is: "token", who: A, token: "1" }, { is: "token", who: B, token: "1" })],
         show: "lock",
+        field: "token",
         until: 8.5,
       },
     ],
