@@ -6,13 +6,22 @@ import { UsageError } from "./usage.ts";
 export type FlagTable = NonNullable<ParseArgsConfig["options"]>;
 export type FlagValues<Table extends FlagTable> = ReturnType<typeof parseArgs<{ options: Table }>>["values"];
 
+/** What to do instead of a flag that users expect and the command lacks, by the flag's name. */
+type Advice = Readonly<Record<string, string>>;
+
 export function readArguments<Table extends FlagTable>(
   args: readonly string[],
   table: Table,
+  advice: Advice = {},
 ): { readonly flags: FlagValues<Table>; readonly operands: readonly string[] } {
   const options: FlagTable = table;
   const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
-  for (const token of tokens) if (token.kind === "option") checkOption(token, table, "see --help.");
+  for (const token of tokens) {
+    if (token.kind !== "option") continue;
+    if (Object.hasOwn(advice, token.name))
+      throw new UsageError(`There is no flag ${token.rawName}: ${advice[token.name]}`);
+    checkOption(token, table, "see --help.");
+  }
   return { flags: values as FlagValues<Table>, operands: positionals };
 }
 

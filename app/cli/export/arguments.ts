@@ -58,6 +58,19 @@ const OPTIONS = {
   force: { type: "boolean" },
   help: { type: "boolean", short: "h" },
 } as const;
+/** Other tools name their output with one of these flags. */
+const OUTPUT_FLAGS = [
+  "o",
+  "O",
+  "out",
+  "output",
+  "outfile",
+  "out-file",
+  "output-file",
+  "outdir",
+  "out-dir",
+  "output-dir",
+];
 
 const STILL = ["lang", "at", "width", "theme"];
 const ANIMATION = ["lang", "from", "to", "seconds", "width", "theme"];
@@ -78,7 +91,9 @@ export type ImageRequest = Exclude<Request, { kind: "kit" | ".html" }>;
 
 /** Throws an error that names the wrong argument. @returns null if the user asks for help */
 export function parseRequest(args: string[], command: string) {
-  const { flags: values, operands } = readArguments(args, OPTIONS);
+  const instead = `the output is the last argument, as in: ${command} figure-8 story.png`;
+  const advice = Object.fromEntries(OUTPUT_FLAGS.map((name) => [name, instead]));
+  const { flags: values, operands } = readArguments(args, OPTIONS, advice);
   if (values.help === true) return null;
   const out = operands.at(-1);
   const sources = operands.slice(0, -1);

@@ -28,6 +28,22 @@ describe("the arguments", () => {
     ["a b.gif --seconds 0", /--seconds is "0"/],
     ["a b.svg --colour red", /--colour/],
   ])("reject %s", (line, message) => expect(() => parse(line)).toThrow(message));
+
+  it.each([
+    ["a -o b.png", "-o"],
+    ["a -o=b.png", "-o"],
+    ["a -ob.png", "-o"],
+    ["a --out b.png", "--out"],
+    ["a --out=b.png", "--out"],
+    ["--output b.png a", "--output"],
+    ["a --output=b.png --at 1", "--output"],
+    ["a --out-dir kit/", "--out-dir"],
+    ["a --out", "--out"],
+  ])("answer %s with the place of the output", (line, flag) => {
+    expect(() => parse(line)).toThrow(
+      `There is no flag ${flag}: the output is the last argument, as in: lockstep export`,
+    );
+  });
 });
 
 describe("a source", () => {
