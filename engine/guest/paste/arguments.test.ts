@@ -94,7 +94,9 @@ it("shares the arguments of an advisory lock without a run", () => {
 
 it.each([
   ['mode === "skip";', ['Which mode do callers pass? The module compares it with "skip".']],
+  ['"skip" != mode;', ['Which mode do callers pass? The module compares it with "skip".']],
   ['mode === ""; mode === 1;', []],
+  ['use("job:" + mode); use(mode + ":lock");', []],
 ])("asks about a mode in `%s`: %j", (body, open) => expect([...draft("mode", body).open]).toEqual(open));
 
 it.each([
