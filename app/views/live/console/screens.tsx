@@ -7,7 +7,7 @@ import { Transcript } from "../../stage/console/transcript.tsx";
 import { faultOf } from "../../stage/store/clients.ts";
 import { STORE_MESSAGES } from "../store/messages.ts";
 import css from "../panels/etcd/console.module.css";
-import { wordedLine } from "../panels/etcd/shell-messages.ts";
+import { wordedLines } from "../panels/etcd/shell-messages.ts";
 
 export const useTerminals = (): readonly ConsoleView[] =>
   useView(useShallow(({ etcd }) => (etcd === null ? [] : terminalsOf(etcd))));
@@ -39,7 +39,7 @@ const Screen = memo(function Screen({ terminal, isNamed, label, isInteractive }:
   const lang = useLang();
   const fault = useView((view) => faultOf(view, terminal.id));
   const name = terminalName(terminal.id);
-  const lines = terminal.lines.map((line) => wordedLine(line, lang));
+  const lines = wordedLines(terminal.lines, lang);
   return (
     <div>
       {isNamed && <b aria-hidden>{name}</b>}

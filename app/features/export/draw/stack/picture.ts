@@ -2,7 +2,7 @@
 import { languageOf } from "../../../../i18n/language.ts";
 import { type Shapes, tag } from "../../../../shared/draw/svg.ts";
 import { keyCount } from "../../../../views/live/panels/etcd/keyspace.ts";
-import { wordedLine } from "../../../../views/live/panels/etcd/shell-messages.ts";
+import { wordedLines } from "../../../../views/live/panels/etcd/shell-messages.ts";
 import { storeOf } from "../../../../views/stage/stack/etcd/member-store.ts";
 import { incidentFace } from "../../../../views/stage/stack/picture/faces/incident.ts";
 import { stepsFace, wordedSteps } from "../../../../views/stage/stack/picture/faces/steps.ts";
@@ -68,7 +68,7 @@ export function stillFaces(
   const { numbers, ...layers } = scene.faces;
   const terminals = "console" in scene && [
     scene.console,
-    scene.console.terminals.map((face) => stillScreen(scene, face, (line) => wordedLine(line, scene.language.lang))),
+    scene.console.terminals.map((face) => stillScreen(scene, face, (lines) => wordedLines(lines, scene.language.lang))),
     stillList(scene, keyCount(storeOf(scene.view, scene.model.store.member).etcd)),
   ];
   const ring = highlightRing(scene, highlight);

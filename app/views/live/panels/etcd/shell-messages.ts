@@ -5,6 +5,7 @@
 import type { ShellRule } from "../../../../../engine/console.ts";
 import { type ConsoleLine, isAdvice } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
+import { withHints } from "./error-hints.ts";
 
 export function lineText({ text, said }: ConsoleLine, lang: Lang): string {
   const template = said && (lang === "en" ? SHELL_EN : SHELL_ZH)[said.rule as ShellRule];
@@ -132,6 +133,10 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "password-replaced": "{user} 的密码是控制台代为设置的，这条命令用它代替粘贴的密码。",
 };
 
-export function wordedLine(line: ConsoleLine, lang: Lang): ConsoleLine {
+function wordedLine(line: ConsoleLine, lang: Lang): ConsoleLine {
   return { ...line, text: lineText(line, lang), stream: isAdvice(line) ? "input" : line.stream };
 }
+
+/** A terminal's lines as the page shows them. */
+export const wordedLines = (lines: readonly ConsoleLine[], lang: Lang): ConsoleLine[] =>
+  withHints(lines, lang).map((line) => wordedLine(line, lang));

@@ -15,11 +15,11 @@ import type { TerminalScene } from "./scene.ts";
 
 const TEXT_INSET = 8;
 
-/** @param worded gives the shell's own notices the words of the scene's language */
+/** @param worded translates the shell's own notices, and adds the page's hints */
 export function stillScreen(
   { ruler }: TerminalScene,
   face: TerminalFace,
-  worded: (line: ConsoleLine) => ConsoleLine,
+  worded: (lines: readonly ConsoleLine[]) => readonly ConsoleLine[],
 ): Face {
   const { box, terminal, statusLine } = face;
   const { head, padding } = TERMINAL_FRAME;
@@ -27,14 +27,15 @@ export function stillScreen(
   const room = width - 2 * TEXT_INSET;
   const count = Math.floor((box.height - head - padding - (statusLine?.box.height ?? 0)) / LINE_HEIGHT);
   const latest = terminal.lines.findLast(({ stream }) => stream === "typed")?.n ?? Infinity;
-  const rows = terminal.lines.slice(-count).flatMap((line) => {
-    const { n, stream, text } = worded(line);
-    const type: Type = { size: 13, isMono: true, weight: stream === "typed" ? 600 : 400 };
-    const whole = `${stream === "typed" ? "$ " : ""}${text.trimEnd()}`;
-    const ink = stream === "stderr" ? "danger-ink" : n >= latest || stream === "typed" ? "ink" : "ink-2";
-    const parts = isTableLine(text) ? [whole] : ruler.wrap(whole, type, room);
-    return parts.map((part) => ({ piece: words(ruler, part.trimEnd(), type, ink, { room }), isLatest: n >= latest }));
-  });
+  const rows = worded(terminal.lines)
+    .slice(-count)
+    .flatMap(({ n, stream, text }) => {
+      const type: Type = { size: 13, isMono: true, weight: stream === "typed" ? 600 : 400 };
+      const whole = `${stream === "typed" ? "$ " : ""}${text.trimEnd()}`;
+      const ink = stream === "stderr" ? "danger-ink" : n >= latest || stream === "typed" ? "ink" : "ink-2";
+      const parts = isTableLine(text) ? [whole] : ruler.wrap(whole, type, room);
+      return parts.map((part) => ({ piece: words(ruler, part.trimEnd(), type, ink, { room }), isLatest: n >= latest }));
+    });
   const marks = rows.slice(-count).flatMap(({ piece, isLatest }, i) => {
     const line = { x: box.x + padding, y: box.y + head + i * LINE_HEIGHT, width, height: LINE_HEIGHT };
     return [

@@ -27,8 +27,8 @@ export interface TerminalControls {
 interface Props {
   readonly scene: TerminalScene;
   readonly controls?: TerminalControls | undefined;
-  /** The shell's own notices have words in each language. */
-  readonly worded?: (line: ConsoleLine) => ConsoleLine;
+  /** Translates the shell's own notices, and adds the page's hints. */
+  readonly worded?: (lines: readonly ConsoleLine[]) => readonly ConsoleLine[];
 }
 
 export function Terminals(props: Props) {
@@ -102,7 +102,7 @@ function Terminal({ scene, controls, worded, face }: Props & { readonly face: Te
       </header>
       {lines.length === 0 && controls?.hint}
       <Transcript
-        model={{ lines: worded ? lines.map(worded) : lines, isBusy: busy && status === "" }}
+        model={{ lines: worded?.(lines) ?? lines, isBusy: busy && status === "" }}
         label={isAlone ? TERMINAL_MESSAGES[scene.language.lang].output : name}
         isInteractive={Boolean(controls?.promptOf)}
       />

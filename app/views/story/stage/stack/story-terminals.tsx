@@ -1,7 +1,7 @@
 /** The whole stack of a run without a lock. A story with a lock does not load these parts. */
 import type { Lang } from "../../../../i18n/lang.ts";
 import { useReplayPlayback } from "../../../../playback/replay/use.ts";
-import { wordedLine } from "../../../live/panels/etcd/shell-messages.ts";
+import { wordedLines } from "../../../live/panels/etcd/shell-messages.ts";
 import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
 import { terminalScenes } from "../../../stage/stack/lesson/terminal-scenes.ts";
 import { Marks } from "../../../stage/stack/picture/paint.tsx";
@@ -17,7 +17,7 @@ import { type Layers, StoryStack } from "./story-stack.tsx";
 function terminalLayers(scene: Scene | TerminalScene, lang: Lang): Layers | null {
   if (!("console" in scene)) return null;
   return {
-    clients: <Terminals scene={scene} worded={(line) => wordedLine(line, lang)} />,
+    clients: <Terminals scene={scene} worded={(lines) => wordedLines(lines, lang)} />,
     store: (
       <StoreList
         scene={scene}

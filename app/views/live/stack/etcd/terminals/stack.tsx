@@ -3,7 +3,7 @@ import { present, terminalsOf } from "../../../../../../engine/index.ts";
 import { useLanguage } from "../../../../../i18n/use-text.ts";
 import { useRunState } from "../../../../../playback/live/use.ts";
 import { useExternalNews } from "../../../external/news.ts";
-import { wordedLine } from "../../../panels/etcd/shell-messages.ts";
+import { wordedLines } from "../../../panels/etcd/shell-messages.ts";
 import type { Headline } from "../../../../stage/headline/rule.ts";
 import { storeHeadline } from "../../../../stage/headline/store-headline.ts";
 import { pathData } from "../../../../stage/stack/picture/geometry.ts";
@@ -76,7 +76,9 @@ function TerminalPicture({ layers, cause, room, typing, hasHints }: PictureProps
   return (
     <MovingPicture
       {...{ scene, controls, room }}
-      clients={<Terminals scene={scene} controls={typed.controls} worded={(line) => wordedLine(line, language.lang)} />}
+      clients={
+        <Terminals scene={scene} controls={typed.controls} worded={(lines) => wordedLines(lines, language.lang)} />
+      }
       store={
         <LiveStore {...{ scene, controls, layers }} hasHint={hasHints} hasVacancy={scene.console.vacancy !== null} />
       }
