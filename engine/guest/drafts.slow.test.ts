@@ -6,13 +6,13 @@ import { confirmed, guessesIn, joinSource, splitSource } from "../labs/own/drive
 import type { Untested } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
-import { ownLab } from "../verify/search/own/lab.ts";
+import { lockFunctionsIn, ownLab, type OwnOptions } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";
 
 /** The mistakes with their lines, or a question after "? ". */
-function verdictOf(text: string): string {
-  const own = ownLab(ALL_SYSTEMS, text);
+function verdictOf(text: string, options?: OwnOptions): string {
+  const own = ownLab(ALL_SYSTEMS, text, options);
   if ("untested" in own) return `? ${own.untested}`;
   const { mistakes } = diagnosisOf(probedResultsOf(searchOf(own.lab)));
   return mistakes.map(({ kind, line }) => `${kind} ${line}`).join();
@@ -157,4 +157,41 @@ it.each([
     expect([verdict, "?"]).toContain(renamed.startsWith("?") ? "?" : renamed);
   });
   fc.assert(keepsVerdict, { seed: 1, numRuns: 3, endOnFailure: true });
+});
+
+const blindPair = (topic: string): string =>
+  `export const acquire${topic} = (name) => redis.set("${topic}" + name, "1", "PX", 5000, "NX");
+export const release${topic} = (name) => redis.del("${topic}" + name);\n`;
+const WITH_MAIL_LOCK = `export async function withMailLock(name, fn) {
+  if (await acquireMail(name)) try { await fn(); } finally { await releaseMail(name); } }\n`;
+
+it.each([
+  ["one lock", PAIR + WITH_LOCK, {}],
+  [
+    "a sound wrapper and a blind one",
+    pastedModule("second-entry"),
+    { "withExportLock() at line 8": "", "withImportLock() at line 17": "deletes-other 22" },
+  ],
+  [
+    "three pairs",
+    HEAD + blindPair("Job") + blindPair("Mail") + ACQUIRE + RELEASE,
+    {
+      "acquireJob() at line 3": "deletes-other 4",
+      "acquireMail() at line 5": "deletes-other 6",
+      "acquire() at line 7": "",
+    },
+  ],
+  [
+    "two wrappers that each cover a pair",
+    PAIR + WITH_LOCK + blindPair("Mail") + WITH_MAIL_LOCK,
+    { "withLock() at line 5": "", "withMailLock() at line 9": "deletes-other 8" },
+  ],
+  [
+    "a pair that shares only the acquiring",
+    `${PAIR}export const acquireImport = () => acquire("a"); export const releaseImport = () => redis.del("a");`,
+    { "acquire() at line 3": "", "acquireImport() at line 5": "deletes-other 5" },
+  ],
+])("gives each function a verdict of its own in a module with %s", (_, module, expected) => {
+  const verdicts = lockFunctionsIn(ALL_SYSTEMS, module).map((only) => [only.place, verdictOf(module, { only })]);
+  expect(Object.fromEntries(verdicts)).toEqual(expected);
 });

@@ -9,13 +9,14 @@ import { saveRun } from "../../../engine/node/save.ts";
 import { UsageError } from "../../../engine/node/usage.ts";
 import { diagnosisOf, MISTAKE_KINDS } from "../../../engine/verify/search/diagnosis.ts";
 import type { MistakeKind } from "../../../engine/verify/search/lab-types.ts";
+import type { LockFunction } from "../../../engine/verify/search/own/draft.ts";
 import type { SearchResults } from "../../../engine/verify/search/report-card.ts";
 import { importedBy } from "./imported.ts";
 import { installedFor } from "./installed.ts";
-import { exitCodeOf, NOT_TESTED, reportOf } from "./report.ts";
+import { exitCodeOf, type FunctionReport, moduleReportOf, NOT_TESTED, type Report, reportOf } from "./report.ts";
 import { check, type Checked, type CheckOptions, draft } from "./search.ts";
 import { locate, type Paths, readSource } from "./source.ts";
-import { atLine, printable, problemText, reportText } from "./text.ts";
+import { atLine, functionHeading, functionsSummary, printable, problemText, reportText } from "./text.ts";
 
 /** The benchmarks time the search without the report. */
 export { check };
@@ -28,6 +29,7 @@ step, and prints its mistakes, the limits of every lock of its kind, and a table
 FILE is your lock module in JavaScript or TypeScript. Lockstep drafts a driver that calls it, and
 prints the driver's guesses. A file whose default export calls critical() from lockstep/lab needs no
 driver. Either may use ioredis, redis, redlock, redis-semaphore, etcd3 or pg.
+If several functions of a module take a lock, each is tested, and the module fails if one does.
 docs/guides/check-your-lock.md has examples.
 
   --print-driver   print the drafted driver, and do not search
@@ -106,31 +108,79 @@ async function printDriver(paths: Paths, assets: string, options: CheckOptions):
   return report.problem === null ? 0 : NOT_TESTED;
 }
 
-async function checkFile(
+async function checkFile(paths: Paths, assets: string, options: Options): Promise<number> {
+  const { failsOnCells, isJson } = options;
+  const checked = await checkOne(paths, assets, options);
+  if (checked.lockFunctions) return checkFunctions(paths, assets, options, checked.lockFunctions);
+  const { source } = checked;
+  const report = reportFor(paths, checked, options, await save(checked, options));
+  process.stderr.write(problemText(report, source));
+  process.stdout.write(isJson ? jsonOf(report) : reportText(report, source, failsOnCells));
+  return exitCodeOf(report, failsOnCells);
+}
+
+/** Each function has a driver, a search and a report of its own, and its report is printed as soon as it is ready. */
+async function checkFunctions(
   paths: Paths,
   assets: string,
-  { failsOnCells, allowed, program, isJson, out }: Options,
+  options: Options,
+  lockFunctions: readonly LockFunction[],
 ): Promise<number> {
-  let checked: Checked;
+  const { failsOnCells, isJson } = options;
+  const results: { readonly checked: Checked; readonly report: FunctionReport }[] = [];
+  for (const [i, only] of lockFunctions.entries()) {
+    if (!isJson) process.stdout.write(functionHeading(only.place, i, lockFunctions.length));
+    const checked = await checkOne(paths, assets, options, only);
+    const report = { function: only.place, ...reportFor(paths, checked, options, null) };
+    process.stderr.write(problemText(report, checked.source));
+    if (!isJson) process.stdout.write(reportText(report, checked.source, failsOnCells));
+    results.push({ checked, report });
+  }
+  const toSave =
+    results.find(({ report }) => report.mistakes.length > 0) ??
+    results.find(({ checked }) => checked.searched?.recording);
+  const runFile = await save(toSave?.checked, options);
+  const functions = results.map((one) => (one === toSave ? { ...one.report, runFile } : one.report));
+  const report = moduleReportOf(functions, failsOnCells);
+  process.stdout.write(isJson ? jsonOf(report) : functionsSummary(functions, failsOnCells));
+  return exitCodeOf(report, failsOnCells);
+}
+
+async function checkOne(
+  paths: Paths,
+  assets: string,
+  { program, isJson }: Options,
+  only?: LockFunction,
+): Promise<Checked> {
   const progress = new Progress(process.stderr);
   try {
     const text = readSource(paths);
-    checked = await check(text, assets, progressOn(progress), { ...program, imported: importedBy(text, paths.file) });
+    return await check(text, assets, progressOn(progress), {
+      ...program,
+      imported: importedBy(text, paths.file),
+      only,
+    });
   } catch (error) {
     if (!(error instanceof UsageError) || !isJson) throw error;
-    checked = { source: "", problem: { untested: error.message, line: 0 } };
+    return { source: "", problem: { untested: error.message, line: 0 } };
   } finally {
     progress.erase();
   }
-  const { source, searched } = checked;
-  const recording = searched?.recording;
-  if (out !== undefined && recording === undefined) console.error(`There is no counterexample to save in ${out}.`);
-  const saved = out !== undefined && recording && (await saveRun(recording, { out }, console.error));
-  const report = reportOf(paths, checked, saved ? saved.runFile : null, allowed, program.installed ?? {});
-  process.stderr.write(problemText(report, source));
-  process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : reportText(report, source, failsOnCells));
-  return exitCodeOf(report, failsOnCells);
 }
+
+/** @returns the run file, or null if none was saved */
+async function save(checked: Checked | undefined, { out }: Options): Promise<string | null> {
+  if (out === undefined) return null;
+  const recording = checked?.searched?.recording;
+  if (recording === undefined) console.error(`There is no counterexample to save in ${out}.`);
+  const saved = recording && (await saveRun(recording, { out }, console.error));
+  return saved ? saved.runFile : null;
+}
+
+const reportFor = (paths: Paths, checked: Checked, { allowed, program }: Options, runFile: string | null): Report =>
+  reportOf(paths, checked, runFile, allowed, program.installed ?? {});
+
+const jsonOf = (report: Report): string => `${JSON.stringify(report, null, 2)}\n`;
 
 /** Announces the first mistake at once, because the whole card takes longer. */
 function progressOn(progress: Progress): (results: SearchResults, source: string) => void {

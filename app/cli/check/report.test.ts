@@ -6,7 +6,7 @@ import type { LabSource } from "../../../engine/labs/own/source.ts";
 import type { ClientTrouble, LabTrialResult, Mistake, MistakeKind } from "../../../engine/verify/search/lab-types.ts";
 import { defaultLab } from "../../../engine/verify/search/default-search.ts";
 import { failureOf, madeUpResults, madeUpRun } from "../../../engine/verify/search/testing.ts";
-import { exitCodeOf, reportOf } from "./report.ts";
+import { exitCodeOf, moduleReportOf, reportOf } from "./report.ts";
 import type { Checked, Example } from "./search.ts";
 
 const client = "c1" as ProcessId;
@@ -185,4 +185,27 @@ it("errors that differ only in numbers count once for each run, and the most fre
     { ending: "never", message: "hangs in its release", line: null, runs: 1 },
     { ending: "threw", message: "timeout", line: 2, runs: 1 },
   ]);
+});
+
+const FUNCTIONS = {
+  sound: checked([run()]),
+  limited: checked([OVERLAP]),
+  buggy: checked([mistaken("no-grant")]),
+  allowed: checked([mistaken("never-released")]),
+  untested: { source: "", problem },
+};
+
+it.each<[(keyof typeof FUNCTIONS)[], number, number, string[]]>([
+  [["sound", "sound"], 0, 0, []],
+  [["sound", "limited"], 1, 0, []],
+  [["sound", "untested"], 2, 2, []],
+  [["limited", "untested"], 1, 2, []],
+  [["untested", "sound", "buggy"], 1, 1, ["no-grant"]],
+  [["allowed", "sound"], 0, 0, ["never-released"]],
+  [["allowed", "buggy", "buggy"], 1, 1, ["never-released", "no-grant"]],
+])("a module with the functions %j exits with %i, or with %i by its mistakes", (names, byCells, byMistakes, kinds) => {
+  const functions = names.map((name) => ({ function: name, ...report(FUNCTIONS[name]) }));
+  const codes = [true, false].map((failsOnCells) => exitCodeOf(moduleReportOf(functions, failsOnCells), failsOnCells));
+  expect(codes).toEqual([byCells, byMistakes]);
+  expect(moduleReportOf(functions, true)).toMatchObject({ functions, mistakes: kinds.map((kind) => ({ kind })) });
 });

@@ -117,6 +117,12 @@ export interface Report {
   readonly runFile: string | null;
 }
 
+/** The report on one of a module's functions that take a lock. */
+export interface FunctionReport extends Report {
+  /** Such as "acquire() at line 3". */
+  readonly function: string;
+}
+
 export function reportOf(
   { file, driverFile }: Paths,
   { source, searched, problem, isTentative }: Checked,
@@ -196,6 +202,27 @@ export function reportOf(
 export function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolean): number {
   if (verdict === "not-tested") return NOT_TESTED;
   return Number(failsOnCells ? verdict === "violated" : mistakes.some(({ kind }) => !allowed.includes(kind)));
+}
+
+/** The report of the function that decides the exit code, with the mistakes of all. A failure outranks a question. */
+export function moduleReportOf(
+  functions: readonly FunctionReport[],
+  failsOnCells: boolean,
+): Report & { readonly functions: readonly FunctionReport[] } {
+  const deciding =
+    functions.find((one) => exitCodeOf(one, false) === 1) ??
+    functions.find((one) => exitCodeOf(one, failsOnCells) === 1) ??
+    functions.find(({ verdict }) => verdict === "not-tested") ??
+    functions.find(({ verdict }) => verdict === "violated") ??
+    functions[0];
+  const { function: _, ...report } = present(deciding, "a function");
+  // Functions that share a release share its mistake.
+  const mistakes = functions
+    .flatMap((one) => one.mistakes)
+    .filter(
+      ({ kind, line }, i, all) => line === null || i === all.findIndex((one) => one.kind === kind && one.line === line),
+    );
+  return { ...report, mistakes, runFile: functions.find(({ runFile }) => runFile)?.runFile ?? null, functions };
 }
 
 function driverIn(source: string, file: string | null): ReportedDriver | null {

@@ -8,6 +8,7 @@ import type { RunToShare } from "../../../engine/scenario/run-file.ts";
 import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
 import { jobsToRepeat } from "../../../engine/verify/search/lab/stalls.ts";
 import type { LabTrialResult } from "../../../engine/verify/search/lab-types.ts";
+import type { LockFunction } from "../../../engine/verify/search/own/draft.ts";
 import type { OwnOptions } from "../../../engine/verify/search/own/lab.ts";
 import { HOW_TO_ANSWER } from "../../../engine/verify/search/own/questions.ts";
 import {
@@ -48,6 +49,8 @@ export interface Checked {
   readonly problem?: Untested | undefined;
   /** A question is open, so only the search's mistakes count. */
   readonly isTentative?: boolean;
+  /** Present in place of a result if the module has several functions that take a lock. Each needs its own check. */
+  readonly lockFunctions?: readonly LockFunction[];
 }
 
 function refusalIn(runs: readonly LabTrialResult[]): Untested | undefined {
@@ -116,6 +119,11 @@ async function search(
   const { source, lab } = measured;
   const ignored = await first.call("ignoredOption", source, installed);
   if (ignored !== undefined) return { source, problem: ignored };
+  // The first draft for such a module always has a question, so other modules are spared a second draft.
+  if (measured.problem !== undefined && typeof program === "string" && options.only === undefined) {
+    const lockFunctions = await first.call("lockFunctions", program, options);
+    if (lockFunctions.length > 0) return { source, problem: measured.problem, lockFunctions };
+  }
   if (lab === undefined) return measured;
   const plan = present((await Promise.all(threads.map((thread) => thread.call("plan", lab))))[0], "a plan");
   const jobs: (LabTrialResult[] | undefined)[] = plan.jobs.map(() => undefined);

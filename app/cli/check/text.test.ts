@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Report, ReportedCell } from "./report.ts";
-import { problemText, reportText } from "./text.ts";
+import { functionsSummary, problemText, reportText } from "./text.ts";
 
 it.each([
   { kinds: ["never-released"], cell: "held", failsOnCells: true, flags: ["never-released"] },
@@ -197,4 +197,21 @@ it("a mistake with a title of its own keeps its whole first sentence", () => {
   expect(reportText(report as never, "", true)).toContain(
     "when the work throws (never-released)\n  It takes no fault.",
   );
+});
+
+it("the summary of several functions has a line for each", () => {
+  const mistakes = [{ kind: "deletes-other", line: 2, message: "A title. A text.", remedy: "Mend it." }] as const;
+  const functions = [
+    { ...PASSED, function: "a()" },
+    { ...PASSED, function: "b()", verdict: "violated", mistakes },
+    { ...PASSED, function: "c()", verdict: "violated", card: [cell("Client pause", "violated")] },
+    { ...PASSED, function: "d()", verdict: "not-tested" },
+  ] as const;
+  expect(functionsSummary(functions, true).trimEnd().split("\n").slice(-5)).toEqual([
+    "lock.js has 4 functions that may take a lock:",
+    "  a(): passed",
+    "  b(): failed (deletes-other)",
+    "  c(): no mistake, but 1 violated cell",
+    "  d(): not tested",
+  ]);
 });

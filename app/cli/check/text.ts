@@ -1,13 +1,16 @@
 /** The report of `lockstep check` for a terminal. */
 import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
+import { present } from "../../../engine/base/assert.ts";
 import { PROPERTIES } from "../../../engine/verify/search/report-card.ts";
-import type { Report, ReportedCell, ReportedError } from "./report.ts";
+import { exitCodeOf, type FunctionReport, type Report, type ReportedCell, type ReportedError } from "./report.ts";
 import type { Located } from "./source.ts";
 
 const WORDS = SEARCH_MESSAGES.en;
 const DIAGNOSIS = DIAGNOSIS_MESSAGES.en;
 const ERRORS_MAX = 8;
+const HOW_TO_EDIT =
+  "To edit or confirm the driver, save it with --print-driver > driver.js, and add --driver driver.js.";
 
 const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 /** A program's text and messages must not control the terminal. */
@@ -48,14 +51,15 @@ export function problemText(report: Report, source: string): string {
   return printable(`${quote?.place ?? file}: ${problem.message}\n${code}`);
 }
 
-function guessLines({ driver }: Report): string[] {
+/** With several functions, their summary says how to edit a driver. */
+function guessLines({ driver, ...report }: Report): string[] {
   if (!driver?.isDraft) return [];
   return [
     ...titled(
       DIAGNOSIS.guesses(driver.guesses.length),
       driver.guesses.map((guess) => `  - ${guess}`),
     ),
-    "To edit or confirm the driver, save it with --print-driver > driver.js, and add --driver driver.js.",
+    ...("function" in report ? [] : [HOW_TO_EDIT]),
   ];
 }
 
@@ -194,4 +198,31 @@ export function reportText(report: Report, source: string, failsOnCells: boolean
     ],
   ];
   return paragraphs(parts);
+}
+
+/** Precedes the report on one of several functions. */
+export const functionHeading = (place: string, index: number, total: number): string =>
+  printable(`${index > 0 ? "\n" : ""}== Function ${index + 1} of ${total}: ${place} ==\n\n`);
+
+function outcomeOf(report: Report, failsOnCells: boolean): string {
+  const { verdict, mistakes, allowed, card } = report;
+  if (verdict === "not-tested") return "not tested";
+  if (exitCodeOf(report, failsOnCells) === 0) return "passed";
+  const kinds = new Set(mistakes.map(({ kind }) => kind).filter((kind) => !allowed.includes(kind)));
+  const cells = card.filter((cell) => cell.verdict === "violated").length;
+  return kinds.size > 0 ? `failed (${[...kinds].join(", ")})` : `no mistake, but ${count(cells, "violated cell")}`;
+}
+
+/** Follows the reports on several functions. */
+export function functionsSummary(functions: readonly FunctionReport[], failsOnCells: boolean): string {
+  const { file, function: first } = present(functions[0], "a function");
+  const saved = functions.find(({ runFile }) => runFile !== null);
+  return `\n${paragraphs([
+    saved ? [`The counterexample for ${saved.function} is in ${saved.runFile}.`] : [],
+    [`${HOW_TO_EDIT} That driver calls only ${first}, and --json has the driver of each function.`],
+    titled(
+      `${file} has ${functions.length} functions that may take a lock:`,
+      functions.map((one) => `  ${one.function}: ${outcomeOf(one, failsOnCells)}`),
+    ),
+  ])}`;
 }

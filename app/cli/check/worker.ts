@@ -10,7 +10,7 @@ import { LabSearch } from "../../../engine/verify/search/lab/search.ts";
 import { runTrial } from "../../../engine/verify/search/lab/trial.ts";
 import type { LabFailure, LabTrial } from "../../../engine/verify/search/lab-types.ts";
 import { failureIn } from "../../../engine/verify/search/report-card.ts";
-import { ownLab, type OwnOptions } from "../../../engine/verify/search/own/lab.ts";
+import { lockFunctionsIn, ownLab, type OwnOptions } from "../../../engine/verify/search/own/lab.ts";
 import { installRuntime } from "../runtime.ts";
 import { ignoredOptionIn } from "./ignored-options.ts";
 import { logsOf } from "./logs.ts";
@@ -31,6 +31,7 @@ let search: LabSearch | undefined;
 
 const API = {
   lab: (text: string, options: OwnOptions) => ownLab(ALL_SYSTEMS, text, options),
+  lockFunctions: (text: string, options: OwnOptions) => lockFunctionsIn(ALL_SYSTEMS, text, options),
   ignoredOption: ignoredOptionIn,
   plan: (lab: LabConfig) =>
     (search = new LabSearch(ALL_SYSTEMS, { spec: { seed: 1, config: labRunConfig(lab) } })).plan,

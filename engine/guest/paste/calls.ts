@@ -3,7 +3,7 @@ import type { Candidate } from "../../labs/own/draft.ts";
 import { allIn, lineOf, type Node, nodeIn, nodesIn } from "../tree.ts";
 import { argumentsOf, sectionsOf } from "./arguments.ts";
 import { isWorkWithCallback, promised } from "./callbacks.ts";
-import { coverageOf, noteUntested } from "./coverage.ts";
+import { coverageOf, noteUntested, placeOf } from "./coverage.ts";
 import { entriesOf, type Entry, isIndependent } from "./entries.ts";
 import { namesStart } from "./entry-names.ts";
 import { grantTestOf, OBSERVATION } from "./grant.ts";
@@ -25,6 +25,7 @@ export interface Calls {
   readonly coverage?: string;
   readonly candidates: readonly Candidate[];
   readonly independent: readonly number[];
+  readonly unreleased: readonly number[];
 }
 
 /** The statements after the entry's call, and the module's release function if they call one. */
@@ -125,18 +126,19 @@ function callsThrough(subject: Subject, entries: readonly Entry[], entry: Entry)
   const inTransaction = needsTransaction(subject, entry.node) && mentions([first, ...instances], "connection");
   const { lines, release } = sequelOf(subject, entry, inTransaction);
   const called = release ? [entry.node, release] : [entry.node];
-  noteUntested(subject, entries, entry, called);
+  const unreleased = noteUntested(subject, entries, entry, called);
   const coverage = coverageOf(subject, entries, entry, called);
   const tested = graph.reachedFrom(...called);
   const independent = entries.flatMap((one, index) => (isIndependent(subject, one, entry, tested) ? index : []));
   const call = [first, ...lines];
-  if (!inTransaction) return { starts, call, coverage, independent };
+  if (!inTransaction) return { starts, call, coverage, independent, unreleased };
   guesses.add("The caller holds a transaction open around the lock, and its COMMIT releases the lock.");
   return {
     starts,
     call: ['await connection.query("BEGIN");', ...guarded(call, 'connection.query("COMMIT")')],
     coverage,
     independent,
+    unreleased,
   };
 }
 
@@ -168,7 +170,12 @@ function placeholder({ open }: Subject): string[] {
 
 export function callsOf(subject: Subject, isRedlock4: boolean): Calls {
   const entries = entriesOf(subject);
-  const candidates = entries.map(({ isWrapper, isNamed, hasLockCommand }) => ({ isWrapper, isNamed, hasLockCommand }));
+  const candidates = entries.map(({ node, isWrapper, isNamed, hasLockCommand }) => ({
+    place: placeOf(subject, node),
+    isWrapper,
+    isNamed,
+    hasLockCommand,
+  }));
   const { entry: index = 0 } = subject.hints;
   const entry = index === null ? undefined : entries[index];
   if (entry !== undefined) return { ...callsThrough(subject, entries, entry), candidates };
@@ -177,5 +184,6 @@ export function callsOf(subject: Subject, isRedlock4: boolean): Calls {
     call: instanceCallOf(subject, isRedlock4) ?? placeholder(subject),
     candidates,
     independent: [],
+    unreleased: [],
   };
 }

@@ -29,20 +29,35 @@ export function coverageOf(subject: Subject, entries: readonly Entry[], entry: E
   const untested = uncalled.filter((f) => !isTested(f)).map(uses.title);
   const calls = indirect.length > 0 ? `, with the calls of ${listed(indirect, "and")}` : "";
   const others = untested.length > 0 ? ` It does not cover ${listed(untested, "or")}.` : "";
-  return `The verdict covers ${listed(called.map(uses.title), "and")}${calls}.${others}`;
+  return `${subject.hints.testedApart ? "This" : "The"} verdict covers ${listed(called.map(uses.title), "and")}${calls}.${others}`;
 }
 
-/** @param called the functions that the driver calls */
-export function noteUntested(subject: Subject, entries: readonly Entry[], entry: Entry, called: readonly Node[]): void {
+export const placeOf = ({ uses }: Subject, f: Node): string => `${labelOf(uses.title(f))} at line ${lineOf(f)}`;
+
+/**
+ * @param called the functions that the driver calls
+ * @returns the indexes of the other entries whose release the driver never calls
+ */
+export function noteUntested(
+  subject: Subject,
+  entries: readonly Entry[],
+  entry: Entry,
+  called: readonly Node[],
+): number[] {
   const { uses, graph, hints, open } = subject;
   const callees = graph
     .reachedFrom(...called)
     .flatMap(allIn)
     .flatMap((one) => nodesIn(one, "callee"));
-  const placeOf = (f: Node): string => `${labelOf(uses.title(f))} at line ${lineOf(f)}`;
-  const locks = entries.filter((_, index) => hints.untested?.includes(index)).map(({ node }) => placeOf(node));
-  const [release] = untestedReleasesOf(subject, entries, entry, [...called.map(uses.title), ...callees.map(nameOf)]);
-  const tests = `The driver tests only ${placeOf(entry.node)}`;
+  const locks = entries.filter((_, index) => hints.untested?.includes(index)).map(({ node }) => placeOf(subject, node));
+  const releases = untestedReleasesOf(subject, entries, entry, [...called.map(uses.title), ...callees.map(nameOf)]);
+  // The driver of a release's owner either calls that release or asks about it.
+  const foreign = releases.filter(({ owners }) => !owners.includes(entry));
+  const isTestedApart = (owner: Entry): boolean => hints.testedApart?.includes(entries.indexOf(owner)) === true;
+  const release = releases.find((one) => !foreign.includes(one) || !one.owners.some(isTestedApart));
+  const tests = `The driver tests only ${placeOf(subject, entry.node)}`;
   if (locks.length > 0) open.add(`${tests}, but ${locks.join(" and ")} may take a lock too. Which one should it test?`);
-  else if (release) open.add(`${tests}, and never calls ${placeOf(release)}. Does your application call it?`);
+  else if (release)
+    open.add(`${tests}, and never calls ${placeOf(subject, release.node)}. Does your application call it?`);
+  return foreign.flatMap(({ owners }) => owners.map((owner) => entries.indexOf(owner)));
 }

@@ -108,8 +108,8 @@ function draftOf(subject: Subject, marked: string | undefined): Draft {
     ...(mentions(lines, "withCallback") ? [WITH_CALLBACK] : []),
     SECTION,
   ].join("\n");
-  const { candidates, independent } = calls;
-  return { body, candidates, independent, unsettled: [...subject.unsettled], invented: subject.invented };
+  const { candidates, independent, unreleased } = calls;
+  return { body, candidates, independent, unreleased, unsettled: [...subject.unsettled], invented: subject.invented };
 }
 
 /** A text that does not parse gets no draft. */

@@ -19,7 +19,7 @@ const WRITING_METHOD = /set|^(eval\w*|incr\w*|[sz]add|multi|call|sendCommand|put
 const PLAIN_WRITE = /^(p?setex|h?m?set|setTimeout|setInterval)$/i;
 const READ = /get|exists|ttl/i;
 
-export interface Entry extends Candidate {
+export interface Entry extends Omit<Candidate, "place"> {
   readonly node: Node;
   readonly title: string;
   readonly isExported: boolean;

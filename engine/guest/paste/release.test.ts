@@ -127,5 +127,7 @@ it.each<[string, string[], string[]]>([
   const subject = subjectOf(acquire() + deleting("release") + rest, {});
   const entries = entriesOf(subject);
   const entry = entries.find(({ title }) => title === "acquire") as Entry;
-  expect(untestedReleasesOf(subject, entries, entry, called).map(subject.uses.title)).toEqual(untested);
+  expect(untestedReleasesOf(subject, entries, entry, called).map(({ node }) => subject.uses.title(node))).toEqual(
+    untested,
+  );
 });

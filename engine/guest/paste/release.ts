@@ -92,6 +92,12 @@ function callOf(subject: Subject, entry: Entry, node: Node): Release {
   return { node, call: promised(subject, node, `${entry.paths.to(node)?.()}${listOf(args)}`) };
 }
 
+interface UntestedRelease {
+  readonly node: Node;
+  /** The acquiring functions to which its name belongs. */
+  readonly owners: readonly Entry[];
+}
+
 /**
  * The releases that belong to an acquiring function, as `releaseImport` does to `acquireImport`, and that the test
  * leaves out. An acquiring function may be tested, or only call the tested one, while its release has a mistake.
@@ -103,18 +109,16 @@ export function untestedReleasesOf(
   entries: readonly Entry[],
   entry: Entry,
   called: readonly string[],
-): Node[] {
+): UntestedRelease[] {
   const { uses, graph } = subject;
   const acquired = entries.filter((one) => !one.isWrapper && one.isNamed && entry.paths.to(one.node));
   const released = called.filter(namesRelease).map(topicOf);
-  return namedReleasesOf(subject, entry)
-    .map(({ node }) => node)
-    .filter((node) => {
-      const topic = topicOf(uses.title(node));
-      const isPaired = acquired.some(({ title }) => topicOf(title) === topic);
-      const hasOwnWrite = graph.outsideCallsIn([node]).some((one) => WRITES.test(one));
-      return isPaired && hasOwnWrite && !released.includes(topic);
-    });
+  return namedReleasesOf(subject, entry).flatMap(({ node }) => {
+    const topic = topicOf(uses.title(node));
+    const owners = acquired.filter(({ title }) => topicOf(title) === topic);
+    const hasOwnWrite = graph.outsideCallsIn([node]).some((one) => WRITES.test(one));
+    return owners.length > 0 && hasOwnWrite && !released.includes(topic) ? { node, owners } : [];
+  });
 }
 
 /** @param mayGuess whether a function may be tried although its name does not say that it releases */

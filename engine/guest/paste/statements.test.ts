@@ -14,7 +14,7 @@ function divide(
   source = "",
 ): Statements & { guesses: string[] } {
   const subject = { ...subjectOf(source, {}), instances, given: new Map(Object.entries(given)) };
-  const statements = statementsOf(subject, { starts: [START], call, candidates: [], independent: [] });
+  const statements = statementsOf(subject, { starts: [START], call, candidates: [], independent: [], unreleased: [] });
   return { ...statements, guesses: [...subject.guesses] };
 }
 

@@ -16,6 +16,8 @@ export interface Hints {
   readonly entry?: number | null;
   /** The indexes of the independent candidates that may take a lock too. */
   readonly untested?: readonly number[];
+  /** The indexes of the candidates that other drivers cover, so that this one need not ask about them. */
+  readonly testedApart?: readonly number[];
   /** Each invented number is doubled, which shows whether the lock's TTL depends on one. */
   readonly isDoubled?: boolean;
   /** The driver only logs the result of acquiring, and enters its section. */
@@ -31,6 +33,8 @@ export interface Hints {
 
 /** A function of the module that may take a lock. */
 export interface Candidate {
+  /** Such as "acquire() at line 3". */
+  readonly place: string;
   /** It takes the work as an argument. */
   readonly isWrapper: boolean;
   /** Its name suggests that it takes a lock. */
@@ -50,6 +54,8 @@ export interface Draft {
   readonly candidates: readonly Candidate[];
   /** The indexes of the candidates about which this driver's verdict says nothing. */
   readonly independent: readonly number[];
+  /** The indexes of the candidates that have a release of their own, which this driver never calls. */
+  readonly unreleased: readonly number[];
 }
 
 /** A mistake of the tested function stays one, whichever other function locks too, and whatever prefix its key has. */

@@ -1,4 +1,5 @@
 /** Drafts the driver of a pasted module, and corrects its guesses in small runs. No run has a fault that is judged. */
+import { present } from "../../../base/assert.ts";
 import { MS, SECOND } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import { type Draft, type Hints, type ImportedFiles, SHAPE_LOG } from "../../../labs/own/draft.ts";
@@ -23,6 +24,18 @@ export interface Drafted {
   readonly invented: Draft["invented"];
   /** The same driver with each invented number doubled. */
   doubled(): string;
+  /** Empty unless the module has several functions that each need a driver. */
+  lockFunctions(): LockFunction[];
+}
+
+/** One of several functions that take a lock. */
+export interface LockFunction {
+  /** Such as "acquire() at line 3". */
+  readonly place: string;
+  /** Its index among the candidates. */
+  readonly entry: number;
+  /** The candidates that the drivers of all these functions cover between them. */
+  readonly testedApart: readonly number[];
 }
 
 /** Whether two clients ask for the same key. */
@@ -57,7 +70,35 @@ function observedHints(drafter: Drafter, entry: number | null): Hints {
   return { ...hints, free: shapeIn(contended, "c1"), taken: shapeIn(contended, "c2") };
 }
 
-export function draftFor(registry: SystemRegistry, module: string, imported?: ImportedFiles): Drafted | Untested {
+/** A function gets no driver of its own if that of a likelier one covers it. */
+function lockFunctionsOf(drafter: Drafter, trials: EntryTrials, first: Hints): LockFunction[] {
+  const { entry: chosen } = first;
+  if (typeof chosen !== "number") return [];
+  const leftOutBy = (hints: Hints): number[] => {
+    const { independent, unreleased } = drafter.draft(hints);
+    return [...new Set([...independent, ...unreleased])].toSorted((a, b) => a - b);
+  };
+  const uncovered = leftOutBy(first);
+  let left = uncovered.filter((index) => trials.needsTest(index));
+  if (left.length === 0) return [];
+  const { candidates } = drafter.draft(first);
+  const testedApart = [...candidates.keys()].filter((index) => !uncovered.includes(index) || left.includes(index));
+  const entries = [chosen];
+  for (let entry = left.shift(); entry !== undefined; entry = left.shift()) {
+    entries.push(entry);
+    const leftOut = left.length > 0 ? leftOutBy(observedHints(drafter, entry)) : [];
+    left = left.filter((index) => leftOut.includes(index));
+  }
+  return entries.map((entry) => ({ place: present(candidates[entry], "a candidate").place, entry, testedApart }));
+}
+
+/** @param only the function to call, if the caller tests the module's others too. Default: the likeliest */
+export function draftFor(
+  registry: SystemRegistry,
+  module: string,
+  imported?: ImportedFiles,
+  only?: LockFunction,
+): Drafted | Untested {
   const engine = guestEngineFor(module);
   const firstHints: Hints = { entry: 0, isObserving: true };
   const first = engine.draft(module, { ...firstHints, imported });
@@ -75,9 +116,18 @@ export function draftFor(registry: SystemRegistry, module: string, imported?: Im
     lab: (hints) => connectedLab(registry, joinSource({ module, driver: draft(hints).body })),
   };
   const trials = new EntryTrials(drafter, first.candidates);
-  const observed = observedHints(drafter, trials.choose());
-  const untested = draft(observed).independent.filter((index) => trials.needsTest(index));
-  const hints = untested.length > 0 ? { ...observed, untested } : observed;
+  const observed = observedHints(drafter, only?.entry ?? trials.choose());
+  const untested = only ? [] : draft(observed).independent.filter((index) => trials.needsTest(index));
+  const hints = {
+    ...observed,
+    ...(untested.length > 0 && { untested }),
+    ...(only && { testedApart: only.testedApart }),
+  };
   const { body, invented } = draft(hints);
-  return { driver: sealed(body), invented, doubled: () => draft({ ...hints, isDoubled: true }).body };
+  return {
+    driver: sealed(body),
+    invented,
+    doubled: () => draft({ ...hints, isDoubled: true }).body,
+    lockFunctions: () => lockFunctionsOf(drafter, trials, observed),
+  };
 }

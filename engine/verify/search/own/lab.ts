@@ -13,7 +13,7 @@ import { systemOf } from "../../../labs/systems.ts";
 import type { SystemRegistry } from "../../../scenario/registry.ts";
 import { rulesOf } from "./kinds/index.ts";
 import { connectedLab, withSource } from "./blank-lab.ts";
-import { type Drafted, draftFor, isModule } from "./draft.ts";
+import { type Drafted, draftFor, isModule, type LockFunction } from "./draft.ts";
 import { problemIn } from "./problems.ts";
 import { type Doubt, doubtAbout } from "./questions.ts";
 import { type OwnRun, runAlone } from "./runs.ts";
@@ -24,6 +24,8 @@ export interface OwnOptions {
   /** The floor of `work()`, in place of the program's own. */
   readonly work?: Micros | undefined;
   readonly imported?: ImportedFiles | undefined;
+  /** The one of `lockFunctionsIn` that the drafted driver calls. */
+  readonly only?: LockFunction | undefined;
 }
 
 /** Work that shrank to fit any TTL would let one in the wrong unit pass. */
@@ -36,9 +38,16 @@ const RENEWAL_TTLS = 4;
 export function ownLab(registry: SystemRegistry, text: string, options: OwnOptions = {}): OwnLab {
   if (!isModule(text) || text.length > SOURCE_MAX)
     return doubtedLab(registry, text, options, () => draftFor(registry, splitSource(text).module, options.imported));
-  const drafted = draftFor(registry, text, options.imported);
+  const drafted = draftFor(registry, text, options.imported, options.only);
   if ("untested" in drafted) return drafted;
   return doubtedLab(registry, joinSource({ module: text, driver: drafted.driver }), options, () => drafted);
+}
+
+/** Empty unless the text is a module with several functions that each need a driver. */
+export function lockFunctionsIn(registry: SystemRegistry, text: string, { imported }: OwnOptions = {}): LockFunction[] {
+  if (!isModule(text) || text.length > SOURCE_MAX) return [];
+  const drafted = draftFor(registry, text, imported);
+  return "untested" in drafted ? [] : drafted.lockFunctions();
 }
 
 /** @param drafted the data of the module's draft, which a stored driver does not carry */
