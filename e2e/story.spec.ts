@@ -31,21 +31,22 @@ test("a story plays before the engine has loaded, and a click on the leader wait
   const imported: string[] = [];
   page.on(
     "request",
-    (request) => /\/assets\/(?!home-|main-|first-|rolldown)/.test(request.url()) && imported.push(request.url()),
+    (request) =>
+      /\/(?:assets|engines)\/(?!home-|main-|first-|rolldown)/.test(request.url()) && imported.push(request.url()),
   );
-  await page.route(/worker-program/, (route) => late.then(() => route.continue()));
+  await page.route(/\/engines\//, (route) => late.then(() => route.continue()));
   await page.goto(FIRST_STORY, { waitUntil: "commit" });
   await expect(page.locator("[aria-live]")).toContainText("Scene 1: A gets the lock.");
   await expect(page.locator("[data-folded]")).toHaveCount(1);
   expect(page.workers()).toEqual([]);
-  const forPicture = imported.filter((url) => !url.includes("worker-program"));
+  const forPicture = imported.filter((url) => !url.includes("/engines/"));
   await leader(page).click();
   await expect(page.getByRole("status")).toContainText("Simulating what happens next");
   arrive();
   await expect(scene(page)).toContainText("You crashed n1.");
   await expect(page.locator("[data-folded]")).toHaveCount(0);
   // On a slow network the engine must not queue behind other files that are loaded on demand.
-  expect(imported.find((url) => !forPicture.includes(url))).toMatch(/worker-program/);
+  expect(imported.find((url) => !forPicture.includes(url))).toMatch(/\/engines\//);
 });
 
 test("two clients claim the lock, an update is lost, fencing prevents that, and the lock survives the leader", {

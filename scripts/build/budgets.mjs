@@ -112,7 +112,15 @@ function lessonPages(site) {
  * @param {(file: string) => number} sizeOf
  */
 function largestLesson(site, sizeOf) {
-  const totalOf = (/** @type {string} */ page) => lessonFiles(site, page).reduce((sum, file) => sum + sizeOf(file), 0);
+  /** @param {string} page */
+  const totalOf = (page) => {
+    // One of these is shown until the scripts arrive.
+    const folder = join(site, page, "..");
+    const named = (/** @type {string} */ kind) => listFiles(folder).filter((name) => name.startsWith(`${kind}.`));
+    const images = named("opening").length > 0 ? named("opening") : named("poster");
+    const image = Math.max(...images.map((name) => sizeOf(join(folder, name))));
+    return lessonFiles(site, page).reduce((sum, file) => sum + sizeOf(file), image);
+  };
   return Math.max(...lessonPages(site).map(totalOf));
 }
 

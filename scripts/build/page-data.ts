@@ -16,6 +16,7 @@ import { inMicros, type Micros, present, type RunUpdate } from "../../engine/ind
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { createCoordinator } from "../../engine/worker/coordinator.ts";
 
+export { LESSON_NEEDS } from "./lesson-needs.ts";
 export { storiesWith } from "./story-data.ts";
 
 type Start = Omit<Opening, "commands" | "update"> & { readonly at: Micros };

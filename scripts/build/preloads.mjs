@@ -40,12 +40,11 @@ export async function withPreloads(index, manifest) {
     const stills = isStillName(name) ? { version, name, windows: windowsToDraw(name) } : undefined;
     return [name, { files, engine, stills }];
   });
-  /** @type {typeof import("../../engine/story/catalog.ts")} */
-  const { NARRATED_STORIES } = await importSource("engine/story/catalog.ts");
+  const story = { files: filesBeyond(index, manifest, [STORY_CHUNK]) };
   const data = {
-    replays: { ids: NARRATED_STORIES.map(({ id }) => id), query: replayQuery() },
+    lessons: await lessonTable(index + story.files.join(), manifest),
     scripts: [...index.matchAll(PRELOAD_TAG)].map(([, href = ""]) => href),
-    routes: { ...Object.fromEntries(openings), story: { files: filesBeyond(index, manifest, [STORY_CHUNK]) } },
+    routes: { ...Object.fromEntries(openings), story },
   };
   const sheet = '<link rel="stylesheet"';
   const table = `<script type="application/json" id="files">${JSON.stringify(data)}</script>`;
@@ -55,30 +54,56 @@ export async function withPreloads(index, manifest) {
   return { html: withScriptBefore(bare, await bundleScript("app/pages/home/head.ts"), sheet), data };
 }
 
+/** @returns {Promise<typeof import("./lesson-needs.ts")>} */
+const loadNeeds = () => importSource("scripts/build/lesson-needs.ts");
+
+/** @type {(layers: readonly (keyof typeof LAYER_VIEWS)[]) => string[]} A page's own scripts contain the drawing. */
+const stagesOf = (layers) => layers.flatMap((name) => (name === "drawing" ? [] : LAYER_VIEWS[name]));
+
 /**
- * The replay, the stages and the words that each lesson's first picture waits for. The page's own scripts contain the
- * drawing and the English words.
+ * @param {string} page names the files that are loaded anyway
+ * @param {import("vite").Manifest} manifest
+ * @returns {Promise<import("../../app/pages/home/head.ts").HeadData["lessons"]>}
+ */
+async function lessonTable(page, manifest) {
+  const { LESSON_NEEDS } = await loadNeeds();
+  const stages = LESSON_NEEDS.map(({ layers }) => filesBeyond(page, manifest, stagesOf(layers)));
+  const files = [...new Set(stages.flat())];
+  const rows = LESSON_NEEDS.map(({ id, engine }, i) => [
+    id,
+    { stage: stages[i]?.map((file) => files.indexOf(file)), engine },
+  ]);
+  return { byId: Object.fromEntries(rows), files, query: replayQuery() };
+}
+
+/**
+ * The replay, the stages and the words that each lesson's first picture waits for, and its engine. The page's own scripts
+ * are named again, because only a link says when its file has arrived.
  *
  * @param {string} template
  * @param {import("vite").Manifest} manifest
- * @param {readonly import("./story-data.ts").BuiltReplay[]} replays
- * @returns {Promise<Map<string, string[]>>} URLs from the site's root, by the path of the lesson's page
+ * @returns {Promise<Map<string, import("../../app/pages/learn/pages.tsx").Preloads>>} by the path of the lesson's page
  */
-export async function lessonPreloads(template, manifest, replays) {
-  /** @type {typeof import("../../app/views/story/layers.ts")} */
-  const { allLayersOf } = await importSource("app/views/story/layers.ts");
+export async function lessonPreloads(template, manifest) {
+  const { LESSON_NEEDS } = await loadNeeds();
   /** @type {typeof import("../../app/shared/url/site.ts")} */
   const { storyPath } = await importSource("app/shared/url/site.ts");
   const query = replayQuery();
+  const own = template.match(/(?<=<script type="module"[^>]* src="\.\/)[^"]+/g) ?? [];
   return new Map(
-    replays.flatMap(({ story }) => {
-      const replay = `replays/${story.id}.js${query}`;
-      const stages = allLayersOf(story).flatMap((layers) => (layers === "drawing" ? [] : LAYER_VIEWS[layers]));
-      return Object.entries(LESSON_WORDS).map(([lang, words]) => [
-        storyPath(story.id, lang),
-        [replay, ...filesBeyond(template, manifest, [...stages, ...words])],
-      ]);
-    }),
+    LESSON_NEEDS.flatMap(({ id, layers, engine }) =>
+      Object.entries(LESSON_WORDS).map(([lang, words]) => [
+        storyPath(id, lang),
+        {
+          files: [
+            ...own,
+            `replays/${id}.js${query}`,
+            ...filesBeyond(template, manifest, [...stagesOf(layers), ...words]),
+          ],
+          engine: engine && `engines/${engine}.js${query}`,
+        },
+      ]),
+    ),
   );
 }
 

@@ -17,7 +17,8 @@ export async function standaloneSizes(site: string): Promise<number[]> {
   const read = async (path: string): Promise<unknown> => parsePlayerFile(readText(site, path));
   const sizes: number[] = [];
   for (const name of listFiles(join(site, "replays"))) {
-    const { default: bundle } = await import(/* @vite-ignore */ pathToFileURL(join(site, "replays", name)).href);
+    const { default: unpacking } = await import(/* @vite-ignore */ pathToFileURL(join(site, "replays", name)).href);
+    const bundle = await unpacking;
     const pageWith = await pageAssembler(bundle, "en", read);
     sizes.push(Buffer.byteLength(await pageWith(bundle)));
   }

@@ -1,6 +1,7 @@
 /** Runs the stories, and stores the results for the targets that display them. */
 import { join } from "node:path";
 import { readJson, write } from "../lib/files.mjs";
+import { packedText } from "../lib/packed-text.mjs";
 import { importSource } from "../vite/bundle.mjs";
 import { replayFolder } from "./replay-folder.mjs";
 
@@ -46,7 +47,7 @@ function writeReplays({ out, files }, replays) {
 }
 
 /**
- * An expression for the story and its replay. Heartbeats and timer resets are periodic, so the differences between
+ * An expression for a promise of the story and its replay. Heartbeats and timer resets are periodic, so the differences between
  * their times compress much better than the times.
  *
  * @param {import("./story-data.ts").BuiltReplay} built
@@ -57,11 +58,12 @@ function packedLiteral({ story, replay }) {
     ...server,
     timer: server.timer.map(([at, span], i, all) => [at - (all[i - 1]?.[0] ?? 0), span]),
   }));
-  return `((built) => {
+  const json = JSON.stringify({ story, replay: { ...replay, messages, servers } });
+  return `${packedText(json)}.then(JSON.parse).then((built) => {
     built.replay.messages.reduce((at, sent) => (sent.at += at), 0);
     for (const { timer } of built.replay.servers) timer.reduce((at, reset) => (reset[0] += at), 0);
     return built;
-  })(${literal({ story, replay: { ...replay, messages, servers } })})`;
+  })`;
 }
 
 /**

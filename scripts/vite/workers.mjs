@@ -10,7 +10,7 @@ const CONSOLE = sourceId("engine/systems/etcd/core/ctl/console.ts");
  *
  * @type {import("vite").Plugin}
  */
-const withoutConsole = {
+export const withoutConsole = {
   name: "without-console",
   enforce: "pre",
   load: (id) =>

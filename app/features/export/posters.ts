@@ -3,6 +3,7 @@ import { inMicros } from "../../../engine/index.ts";
 import type { CaseOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
 import type { Chapter } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
+import { posterPath } from "../../shared/url/opening.ts";
 import { caseImage } from "./case.ts";
 import { clipOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
 import { type FrameText, type ImageFrame, NARROW, WIDE } from "./draw/frame.ts";
@@ -29,9 +30,7 @@ const LOOKS: readonly Look[] = (["en", "zh-CN"] as const).flatMap((lang) =>
   (["light", "dark"] as const).flatMap((theme) => [WIDE, NARROW].map((frame) => ({ lang, theme, frame }))),
 );
 
-function pathOf(id: string, { lang, theme, frame }: Look): string {
-  return `story/${id}/poster.${lang}.${theme}${frame.isNarrow ? ".narrow" : ""}.svg`;
-}
+const pathOf = (id: string, look: Look): string => posterPath(id, look, look.frame.isNarrow);
 
 export const posterPaths = (id: string): string[] => LOOKS.map((look) => pathOf(id, look));
 

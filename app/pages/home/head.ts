@@ -6,9 +6,10 @@ import { currentTheme } from "../../shared/ui/theme.ts";
 import { parseParams } from "../../shared/url/location.ts";
 import { isHomeUrl, routeOf } from "../../shared/url/site.ts";
 import { loadRun } from "../sandbox/saved-runs.ts";
+import { showOpening } from "../story/opening.ts";
 import { firstNameInUrl } from "./first/name.ts";
 import { type FirstName, sandboxRoute } from "./first/route.ts";
-import { isSheet, preload, preloadAfter } from "./preload.ts";
+import { isSheet, preload, preloadLast } from "../../shared/url/preload.ts";
 import { loadStill, type Stills } from "./still/load.ts";
 
 interface RouteFiles {
@@ -23,8 +24,15 @@ interface RouteFiles {
 export interface HeadData {
   /** The scripts of every route. */
   readonly scripts: readonly string[];
-  /** The stories that have a file in `replays/`, and the query of those files' URLs. */
-  readonly replays: { readonly ids: readonly string[]; readonly query: string };
+  readonly lessons: {
+    /** In reading order. `stage` has indexes in `files`, and `engine` is the name of a file in `engines/`. */
+    readonly byId: Readonly<
+      Record<string, { readonly stage: readonly number[]; readonly engine?: string | undefined }>
+    >;
+    readonly files: readonly string[];
+    /** The query of the URLs of replays and engines. */
+    readonly query: string;
+  };
   readonly routes: Readonly<Record<FirstName | "home" | "story", RouteFiles>>;
 }
 
@@ -36,19 +44,23 @@ function startsAtOpening(): boolean {
   return history.state === null && (first === undefined ? isHomeUrl() : loadRun(SLOTS[first]) === null);
 }
 
-const { scripts, replays, routes }: HeadData = JSON.parse(document.querySelector("#files")?.textContent ?? "");
+const { scripts, lessons, routes }: HeadData = JSON.parse(document.querySelector("#files")?.textContent ?? "");
 const query = parseParams(location.search);
 const route = isHomeUrl() ? "home" : query.has("story") ? "story" : sandboxRoute(query);
 const { files = [], engine = [], stills } = route === undefined ? {} : routes[route];
 const sheets = files.filter(isSheet);
+const opened = route === "story" ? routeOf(query, Object.keys(lessons.byId), undefined) : undefined;
 const isOpening = startsAtOpening();
 
 // The first paint comes before the page's scripts, and must not have the other theme.
 currentTheme();
 // Without its still, the page shows only the site's name until its scripts arrive.
 if (isOpening && stills !== undefined) loadStill(stills, sheets).catch(() => null);
+if (opened?.page === "story") showOpening("./", opened.id);
 for (const sheet of sheets) preload(sheet);
-const requested = [...scripts, ...files.filter((file) => !isSheet(file))].map(preload);
-const opened = route === "story" ? routeOf(query, replays.ids, undefined) : undefined;
-if (opened?.page === "story") preload(`./replays/${opened.id}.js${replays.query}`);
-if (isOpening) preloadAfter(requested, engine);
+for (const file of [...scripts, ...files.filter((one) => !isSheet(one))]) preload(file);
+const lesson = opened?.page === "story" ? lessons.byId[opened.id] : undefined;
+if (opened?.page === "story") preload(`./replays/${opened.id}.js${lessons.query}`);
+for (const index of lesson?.stage ?? []) preload(lessons.files[index] ?? "");
+if (lesson?.engine !== undefined) preloadLast([`./engines/${lesson.engine}.js${lessons.query}`]);
+else if (isOpening) preloadLast(engine);

@@ -23,6 +23,14 @@ import { CasePage, MissingPage, ScenesPage, UP } from "./story-pages.tsx";
 import style from "./styles/page.css?inline";
 import { defaultImageTags, metas, questionTags, type Tags, tags, tagsOf } from "./tags.tsx";
 
+/** URLs from the site's root. */
+export interface Preloads {
+  /** The files that a lesson's page requests together with its scripts. */
+  readonly files: readonly string[];
+  /** The page requests it as the last of those arrives. */
+  readonly engine: string | undefined;
+}
+
 export interface SiteInput extends PageShell {
   /** The home page, if its scripts differ from those of `index`. */
   readonly home?: string;
@@ -32,8 +40,8 @@ export interface SiteInput extends PageShell {
   readonly linkedScript: string;
   /** The site's public URL, if known. Files named `.png` then hold SVG, which the build converts. */
   readonly url?: string | undefined;
-  /** The files that a lesson's page requests together with its scripts, by the page's path. */
-  readonly preloads?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** By the path of a lesson's page. */
+  readonly preloads?: ReadonlyMap<string, Preloads> | undefined;
 }
 
 const ASSETS: Assets = { style, path: "stories/plain" };
@@ -155,9 +163,10 @@ function preloadTag(file: string): string {
 }
 
 function storyPage({ index, preloads }: SiteInput, story: StoryOutcome, named: string, path: string): string {
-  const links = (preloads?.get(path) ?? []).map(preloadTag).join("");
+  const { files = [], engine } = preloads?.get(path) ?? {};
+  const links = files.map(preloadTag).join("");
   const changes: readonly (readonly [RegExp, string])[] = [
-    [/<html/, `<html data-story="${story.id}"`],
+    [/<html/, `<html data-story="${story.id}"${engine === undefined ? "" : ` data-engine="${engine}"`}`],
     [/<title>[^<]*<\/title>/, named],
     [/<\/head>/, `${links}<noscript><link rel="stylesheet" href="${UP}${ASSETS.path}.css"></noscript></head>`],
     [/<\/body>/, `<noscript>${body(<ScenesPage story={story} />, UP)}</noscript></body>`],

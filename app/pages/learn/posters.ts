@@ -1,7 +1,9 @@
-/** Draws each story's images: posters of its key moment for embeds, and its verdict for link previews. */
+/** Draws each story's images: posters of its key moment for embeds, its verdict for link previews, and an essential's first frame. */
 import { present } from "../../../engine/index.ts";
-import type { RunOutcome } from "../../../engine/outcomes.ts";
+import { ESSENTIALS, type RunOutcome } from "../../../engine/outcomes.ts";
+import { clipOf } from "../../features/export/clip.ts";
 import { WIDE } from "../../features/export/draw/frame.ts";
+import { drawOpenings } from "../../features/export/openings.ts";
 import { POSTER_SUBJECTS_PATH, drawMoment, drawPosters, type PosterSubject } from "../../features/export/posters.ts";
 import { playerFileOf } from "../../shared/player/files.ts";
 import { packText } from "../../shared/player/packed.ts";
@@ -12,7 +14,11 @@ import { type CatalogStrings, CHINESE, ENGLISH } from "./messages.tsx";
 type SvgFile = [path: string, svg: string];
 
 export function postersOf(outcome: RunOutcome): SvgFile[] {
-  return drawPosters(outcome.id, subjectOf(outcome)).map(([path, svg]) => [`/${path}`, svg]);
+  const { id } = outcome;
+  const subject = subjectOf(outcome);
+  const isEssential = "script" in subject && ESSENTIALS.includes(id);
+  const openings = isEssential ? drawOpenings(id, clipOf(subject.script, subject.replay, subject.chapter)) : [];
+  return [...drawPosters(id, subject), ...openings].map(([path, svg]) => [`/${path}`, svg]);
 }
 
 export async function posterSubjectsFile(outcomes: readonly RunOutcome[]): Promise<[path: string, script: string]> {

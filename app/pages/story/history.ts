@@ -1,6 +1,4 @@
 /** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
-import * as v from "valibot";
-import { CommandSchema, integer } from "../../../engine/index.ts";
 import { stepOfStory } from "../../../engine/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { shownAnswer } from "../../playback/replay/predictions.ts";
@@ -11,21 +9,15 @@ import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { ownStory, siteUrl } from "../../shared/url/site.ts";
 import { placeOf } from "../course/course.tsx";
 
-const PlaceSchema = v.object({
-  at: integer(0),
-  actions: v.array(v.object({ at: integer(0), command: CommandSchema })),
-  isTurnSkipped: v.optional(v.boolean()),
-});
-
 export async function keepPlace(player: ReplayPlayback): Promise<void> {
   const scene = Number(queryParam("scene")) - 1;
-  const place = v.safeParse(PlaceSchema, currentEntry().place);
   if (scene in player.story.script.scenes) {
-    await (place.success ? player.open(scene) : player.reach(scene));
-    if (place.success && place.output.actions.length > 0)
-      await player.redo(place.output.actions, place.output.isTurnSkipped);
-    if (place.success) {
-      await player.seek(place.output.at);
+    const stored = currentEntry().place;
+    const place = stored === undefined ? undefined : (await import("./stored-place.ts")).parsePlace(stored);
+    await (place ? player.open(scene) : player.reach(scene));
+    if (place && place.actions.length > 0) await player.redo(place.actions, place.isTurnSkipped);
+    if (place) {
+      await player.seek(place.at);
       player.pause();
     } else if (queryParam("autoplay") === "0") player.showStill(player.state.scene);
   }

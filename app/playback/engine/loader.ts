@@ -51,3 +51,10 @@ export function computeOn(start: Connect): Compute {
 
 /** The engine that a page of replays shares. */
 export const computeOnWorker = computeOn(startEngine);
+
+/** For a worker that only records runs, and has no runtime for users' programs. */
+export const computeOnProgram = (load: () => Promise<string>): Compute =>
+  computeOn(async (name) => {
+    const [{ connectProgram }, program] = await Promise.all([import("./connect-program.ts"), load()]);
+    return await connectProgram(name, program);
+  });

@@ -1,6 +1,6 @@
 /**
- * Benchmarks each link of the header on slow 4G: when its picture appears, when a first click has taken effect, and when
- * its simulation starts.
+ * Benchmarks each link of the header, and a lesson, on slow 4G: when its picture appears, when a first click has taken
+ * effect, and when its simulation starts.
  */
 import { present } from "../../base/assert.ts";
 import { type Measurement, median, spread } from "./benchmark.ts";
@@ -11,7 +11,7 @@ import { SLOW_4G } from "./story.ts";
 interface Landing {
   /** Finds the link in the header. */
   readonly link: string;
-  /** Is added to that link's URL. */
+  /** Is added to that link's URL. It may also be a path below that. */
   readonly query?: string;
   readonly picture: string;
   /** Whether the start of the page's simulation is timed too. */
@@ -32,6 +32,12 @@ const HOME = {
   click: crash("[data-member][data-look=leader], button[data-crashes]"),
 };
 
+const LESSON = {
+  link: ".brand",
+  picture: ".opening, [data-picture]",
+  click: crash("[data-member][data-look=leader]"),
+};
+
 export const LANDINGS = {
   home: HOME,
   chinese: { ...HOME, query: "?lang=zh-CN" },
@@ -48,6 +54,8 @@ export const LANDINGS = {
     isStartTimed: true,
     click: { target: "[aria-label='Pause A']", effect: "[aria-label='Resume A']" },
   },
+  lesson: { ...LESSON, query: "?story=fair-lock" },
+  "lesson-page": { ...LESSON, query: "story/fair-lock/" },
   docs: { link: "[href*=docs]", picture: "main h1" },
 } satisfies Record<string, Landing>;
 

@@ -55,6 +55,8 @@ const LANDING_BUDGETS: Record<keyof typeof LANDINGS, Partial<Times>> = {
   raft: { picture: 0.35, click: 1.1 },
   etcd: { picture: 0.35, click: 1.1 },
   locks: { picture: 1.1, click: 1.1, motion: 0.9 },
+  lesson: { picture: 0.35, click: 0.75 },
+  "lesson-page": { picture: 0.35, click: 0.75 },
   docs: { picture: 1.1 },
 };
 

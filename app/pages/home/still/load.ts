@@ -2,7 +2,7 @@
 import { currentLang } from "../../../i18n/store.ts";
 import { bytesOf } from "../../../shared/player/packed.ts";
 import type { Room } from "../../../views/stage/stack/picture/layout.ts";
-import { addLink } from "../preload.ts";
+import { addLink } from "../../../shared/url/preload.ts";
 import { type FontWidth, joined, type Slices, stillPath } from "./file.ts";
 import { zoomed } from "./room.ts";
 import { showStill } from "./show.ts";

@@ -14,11 +14,15 @@ export function preload(href: string): HTMLLinkElement {
  * The network would be idle while a page's scripts run, but an earlier request for its engine would delay them. So the
  * engine is requested when only one script is left.
  */
-export function preloadAfter(scripts: readonly HTMLLinkElement[], engine: readonly string[]): void {
-  let left = scripts.length;
-  const onLoad = (): void => {
-    left -= 1;
-    if (left === 1) for (const file of engine) preload(file);
+export function preloadLast(engine: readonly string[]): void {
+  const SCRIPT = "link[rel=modulepreload]";
+  let loaded = 0;
+  const onLoad = ({ target }: Event): void => {
+    if (!(target instanceof Element && target.matches(SCRIPT))) return;
+    loaded += 1;
+    if (loaded < document.querySelectorAll(SCRIPT).length - 1) return;
+    document.removeEventListener("load", onLoad, true);
+    for (const file of engine) preload(file);
   };
-  for (const script of scripts) script.addEventListener("load", onLoad);
+  document.addEventListener("load", onLoad, true);
 }
