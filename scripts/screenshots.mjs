@@ -103,24 +103,10 @@ const SCREENSHOTS = {
     await page.locator(".cm-editor button").first().waitFor({ timeout: 120_000 });
     await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 120_000 });
   },
-  /** The scenes after the crash on etcd, ZooKeeper and Redis, side by side. */
-  async "same-fault"(page) {
-    const clip = { x: 0, y: 86, width: 400, height: 590 };
-    const figures = [];
-    await page.setViewportSize({ width: clip.width, height: 800 });
-    for (const [system, scene] of Object.entries({ etcd: 2, ZooKeeper: 4, Redis: 6 })) {
-      await page.goto(`/story/same-fault/?scene=${scene}&autoplay=0`);
-      await page.locator("[data-look=down]").first().waitFor();
-      await page.evaluate(() => document.fonts.ready);
-      // The bar starts higher in some scenes, and the clip would cut through its buttons.
-      await page.locator("section:has(> [data-bands])").evaluate((bar) => bar.style.setProperty("opacity", "0"));
-      const png = await page.screenshot({ animations: "disabled", clip });
-      figures.push(`<div>${system}<br><img src="data:image/png;base64,${png.toString("base64")}"></div>`);
-    }
-    const style = "margin:0;display:flex;gap:4px;background:#1f242e;color:white;font:bold 22px/40px sans-serif";
-    await page.goto("about:blank");
-    await page.setViewportSize({ width: 3 * clip.width + 8, height: clip.height + 40 });
-    await page.setContent(`<body style="${style};text-align:center;overflow:hidden">${figures.join("")}`);
+  async folded(page) {
+    await page.goto("/story/fair-lock/?scene=5&autoplay=0");
+    await page.getByText(/Scene 5 of/).waitFor();
+    await page.locator("[data-folded]").waitFor();
   },
   async talk(page) {
     await page.goto("/?present&story=pause-open-write");
