@@ -56,6 +56,21 @@ for (const url of ["/?story=fair-lock&scene=3", "/story/fair-lock/?scene=3", "/s
     expect(requested.filter((one) => /\/(?:opening|poster)\./.test(one))).toEqual([]);
   });
 
+for (const url of ["/?story=fair-lock&scene=4", "/story/postgres-pool/?scene=5"])
+  test(`${url} never shows the first scene`, async ({ page }) => {
+    await page.addInitScript(() => {
+      const seen = new Set<string>();
+      Object.assign(globalThis, { seen });
+      const note = (): unknown =>
+        seen.add(/Scene \d+/.exec(document.querySelector("[data-position]")?.textContent ?? "")?.[0] ?? "");
+      new MutationObserver(note).observe(document, { subtree: true, childList: true, characterData: true });
+    });
+    await page.goto(url);
+    const scene = `Scene ${url.at(-1)}`;
+    await expect(page.locator("[data-position]")).toContainText(scene);
+    expect(await page.evaluate("[...seen].filter(Boolean)")).toEqual([scene]);
+  });
+
 for (const [id, engine] of [
   ["crash-the-leader", "engines/register"],
   ["fair-lock", "engines/etcd"],
