@@ -47,8 +47,8 @@ function writeReplays({ out, files }, replays) {
 }
 
 /**
- * An expression for a promise of the story and its replay. Heartbeats and timer resets are periodic, so the differences between
- * their times compress much better than the times.
+ * An expression for a promise of the story and its replay. Heartbeats and timer resets are periodic, so the differences
+ * between their times compress much better than the times.
  *
  * @param {import("./story-data.ts").BuiltReplay} built
  */

@@ -26,7 +26,7 @@ const QUICK_SITE = join(ROOT, ".tmp/quick-site");
 /** @type {Promise<unknown> | undefined} */
 let quick;
 /** The stories whose posters the journeys open. */
-const QUICK_STORIES = ["figure-8"];
+const QUICK_STORIES = ["figure-8", "pause-open-write"];
 const QUICK_TARGETS = ["app", "stills", "replays", "engines", "lessons", "sdk", "player"];
 /** The quick tier builds only what its journeys open, so its site stays out of `dist/`. */
 const buildQuickSite = () =>

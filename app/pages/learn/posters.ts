@@ -1,4 +1,4 @@
-/** Draws each story's images: posters of its key moment for embeds, its verdict for link previews, and an essential's first frame. */
+/** Draws each story's images: its posters for embeds, its verdict for link previews, and an essential's first frame. */
 import { present } from "../../../engine/index.ts";
 import { ESSENTIALS, type RunOutcome } from "../../../engine/outcomes.ts";
 import { clipOf } from "../../features/export/clip.ts";
