@@ -1,5 +1,5 @@
 /** Downloads the engine that a story's page needs for its reader's actions. */
-import { LESSON_ENGINES } from "virtual:stories/engines";
+import { LESSON_ENGINES } from "virtual:stories-engines";
 import { loadProgram } from "../../playback/engine/program.ts";
 import type { Compute, StoryBundle } from "../../playback/playback.ts";
 import { loadOnce } from "../../views/boundary/load-once.ts";
