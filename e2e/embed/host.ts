@@ -32,6 +32,8 @@ export interface Hosts {
   readonly headers: Record<string, string>;
   /** The URL of the examples on the third-party site. They embed from Lockstep's site. */
   readonly examples: string;
+  /** Delays every response of Lockstep's site until the returned function is called. */
+  hold(): () => void;
   /** Serves a third-party page with this body, and returns its URL. */
   page(body: string, lang?: string): string;
   /** Serves a file beside those pages. */
@@ -44,10 +46,11 @@ export interface Hosts {
 export const test = base.extend<{ readonly hosts: Hosts }>({
   hosts: async ({ browserName: _browser }, use) => {
     const [fetched, headers, pages] = [[] as string[], {}, new Map<string, string>()];
+    let released = Promise.resolve();
     const ours = await listen(({ url = "/" }, response) => {
       fetched.push(url);
       response.setHeaders(new Map(Object.entries({ "cache-control": "max-age=600", ...headers })));
-      respond((path) => built(path.slice("/lab".length)), url, response);
+      void released.then(() => respond((path) => built(path.slice("/lab".length)), url, response));
     });
     const site = `${ours}/lab/`;
     const example = (path: string) => built(path)?.toString().replaceAll("../../", site);
@@ -59,6 +62,11 @@ export const test = base.extend<{ readonly hosts: Hosts }>({
       fetched,
       headers,
       examples: `${theirs}/examples/`,
+      hold() {
+        let release = (): void => {};
+        released = new Promise((resolve) => (release = resolve));
+        return release;
+      },
       page(body, lang = "en") {
         const path = `/${pages.size}.html`;
         pages.set(

@@ -61,43 +61,53 @@ test("only the parent window gets responses; malformed and flooding requests are
   page,
   hosts,
 }) => {
-  await page.goto(hosts.page(`${hosts.frame("story=figure-8")}<iframe name="sibling"></iframe>`));
+  // Unlike embed.html, the player downloads each story, which the flood below relies on.
+  const player = hosts.frame("story=figure-8").replace("embed.html", "player.html");
+  await page.goto(hosts.page(`${player}<iframe name="sibling"></iframe>`));
   await page.frame("sibling")?.evaluate(() => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => (parent.document.title = "answered");
     parent.frames[0]?.postMessage({ lockstep: 1, type: "hello" }, "*", [port2]);
   });
-  const answers = await page.evaluate(async () => {
+  const host = await page.evaluateHandle(() => {
     const { port1, port2 } = new MessageChannel();
-    const asked = [
-      null,
-      { type: "constructor" },
-      { type: "play", more: 1 },
-      { type: "seek", to: Number.NaN },
-      { type: "seek", to: "step:77" },
-      { type: "open", story: "none" },
-      { type: "open", s: "1.AAAA" },
-      { type: "do", command: { type: "eval" } },
-      { type: "seek", to: "step:2" },
-      ...Array.from({ length: 1_500 }, () => ({ type: "pause" })),
-    ];
-    const rules: string[] = [];
+    const answers: string[] = [];
+    let sent = 0;
+    port1.onmessage = ({ data }) => {
+      if ("id" in data && data.type !== "leader") answers[data.id ?? 0] = data.rule ?? data.type;
+    };
     frames[0]?.postMessage({ lockstep: 9, type: "hello" }, "*", [port2]);
-    asked.forEach((message, id) => port1.postMessage(message && { ...message, id }));
-    let open = asked.length;
-    return await new Promise<string[]>((resolve) => {
-      port1.onmessage = ({ data }) => {
-        if (!("id" in data) || data.type === "leader") return;
-        rules[data.id ?? 0] = data.rule ?? data.type;
-        if (--open === 0) resolve(rules);
-      };
-    });
+    const send = (request: object | null) => {
+      port1.postMessage(request && { ...request, id: sent });
+      sent += 1;
+    };
+    return { answers, send };
   });
-  expect(answers.slice(0, 9).join(" ")).toBe(
-    "unknown-message unknown-message invalid invalid unknown-mark unknown-story bad-link invalid done",
-  );
-  expect(answers).toContain("too-many");
+  const ask = (requests: (object | null)[]) => host.evaluate(({ send }, all) => all.forEach(send), requests);
+  const answered = () => host.evaluate(({ answers }) => answers.filter(Boolean));
+  await ask([
+    null,
+    { type: "constructor" },
+    { type: "play", more: 1 },
+    { type: "seek", to: Number.NaN },
+    { type: "seek", to: "step:77" },
+    { type: "open", story: "none" },
+    { type: "open", s: "1.AAAA" },
+    { type: "do", command: { type: "eval" } },
+    { type: "seek", to: "step:2" },
+  ]);
+  const first = "unknown-message unknown-message invalid invalid unknown-mark unknown-story bad-link invalid done";
+  await expect.poll(answered).toEqual(first.split(" "));
   await expect(page.frameLocator("[title=Story]").getByText("2 of 7")).toBeVisible();
+
+  // A slow machine may never reach the limit per second. So the flood waits behind a story whose download is held.
+  const release = hosts.hold();
+  await ask([{ type: "open", story: "crash-the-leader" }, ...Array.from({ length: 299 }, () => ({ type: "pause" }))]);
+  const flood = async () => (await answered()).slice(9);
+  const refused = Array.from({ length: 250 }, () => "too-many");
+  await expect.poll(flood).toEqual(refused);
+  release();
+  await expect.poll(flood).toEqual([...Array.from({ length: 50 }, () => "done"), ...refused]);
   await expect(page).toHaveTitle("Host");
 });
 
