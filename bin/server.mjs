@@ -18,6 +18,9 @@ const TYPES = new Map([
   [".woff2", "font/woff2"],
 ]);
 
+/** @param {string} path */
+export const contentType = (path) => TYPES.get(extname(path)) ?? PLAIN;
+
 /**
  * Gives the files that are needed to answer a request for a path.
  *
@@ -95,7 +98,7 @@ export function respond(read, url, response) {
   if (file !== undefined) {
     const etag = `"${createHash("sha1").update(file).digest("base64url")}"`;
     if (response.req.headers["if-none-match"] === etag) response.writeHead(304, { etag }).end();
-    else response.writeHead(200, { "content-type": TYPES.get(extname(path)) ?? PLAIN, etag }).end(file);
+    else response.writeHead(200, { "content-type": contentType(path), etag }).end(file);
   } else if (read(`${path}/index.html`) === undefined) {
     response.writeHead(404, { "content-type": TYPES.get(".html") }).end(read("/404.html") ?? "There is no such page.");
   } else {

@@ -13,6 +13,7 @@ import { readOptions, select } from "./options.ts";
 import { table } from "./report.ts";
 import { resultOf } from "./result.ts";
 import { alternate, type Side } from "./rounds.ts";
+import { openSite } from "./site.ts";
 
 const samples = (...values: readonly number[]): Measurement[] => values.map((value) => ({ value, note: "" }));
 const buildAt = (root: string): Build => new Build(root, null, () => undefined);
@@ -191,4 +192,13 @@ describe("an earlier commit", () => {
     expect(["etcd-puts", "puts"].map((name) => buildAt(root).hasBenchmark(name))).toEqual([true, false]);
     expect(["core", "why", "page-watchers"].filter((name) => !buildAt(WORKING_TREE).hasBenchmark(name))).toEqual([]);
   });
+});
+
+it("serves every file of the site, because the embed element probes for an image", async () => {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, "here.gif"), "GIF89a");
+  const site = await openSite(folder);
+  onTestFinished(site.close);
+  const response = await fetch(`${site.address}here.gif`);
+  expect([response.headers.get("content-type"), await response.text()]).toEqual(["image/gif", "GIF89a"]);
 });

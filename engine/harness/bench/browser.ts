@@ -66,6 +66,23 @@ export async function taskSeconds(cdp: CDPSession): Promise<number> {
   return metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN;
 }
 
+export interface Renderer {
+  readonly id: number;
+  /** In seconds. */
+  readonly cpuTime: number;
+}
+
+/**
+ * The processes that draw pages. Chromium draws parts of its own window in another renderer, which takes about 50 MB
+ * and starts together with the first page, so that one is left out.
+ */
+export async function pageRenderers(cdp: CDPSession): Promise<Renderer[]> {
+  const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
+  const drawsWindow = (pid: number): boolean =>
+    readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("--top-chrome-webui");
+  return processInfo.filter(({ type, id }) => type === "renderer" && !drawsWindow(id));
+}
+
 /** The private (unshared) memory of a process, as Linux reports it. */
 export function privateMb(pid: number): number {
   const text = readFileSync(`/proc/${pid}/smaps_rollup`, "utf8");

@@ -1,6 +1,6 @@
 /** Benchmarks the example article, which embeds ten stories, while the first one is clicked and plays. */
 import { type Measurement, median, spread } from "./benchmark.ts";
-import { privateMb, type BrowserFixture } from "./browser.ts";
+import { type BrowserFixture, pageRenderers, privateMb, type Renderer } from "./browser.ts";
 
 const VISITS = 5;
 const PLAYS_MS = 3_000;
@@ -15,17 +15,14 @@ const CLICK = `new Promise((resolve) => {
 async function visit({ site, browser, newPage }: BrowserFixture) {
   const { page, context } = await newPage();
   const cdp = await browser.newBrowserCDPSession();
-  const total = async (of: (process: { id: number; cpuTime: number }) => number): Promise<number> => {
-    const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
-    return processInfo.filter(({ type }) => type === "renderer").reduce((sum, one) => sum + of(one), 0);
-  };
-  const emptyMb = await total(({ id }) => privateMb(id));
+  const total = async (of: (process: Renderer) => number): Promise<number> =>
+    (await pageRenderers(cdp)).reduce((sum, one) => sum + of(one), 0);
   await page.goto(`${site.address}examples/article/index.html`, { waitUntil: "networkidle" });
   const before = await total(({ cpuTime }) => cpuTime);
   const wait = await page.evaluate<number>(CLICK);
   const processor = 1_000 * ((await total(({ cpuTime }) => cpuTime)) - before);
   await page.waitForTimeout(PLAYS_MS);
-  const memory = (await total(({ id }) => privateMb(id))) - emptyMb;
+  const memory = await total(({ id }) => privateMb(id));
   await context.close();
   return { wait, processor, memory };
 }

@@ -2,7 +2,7 @@
 import type { Browser, Page } from "@playwright/test";
 import { SECOND } from "../../base/units.ts";
 import { type Measurement, median, quantile, spread } from "./benchmark.ts";
-import { privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
+import { pageRenderers, privateMb, type BrowserFixture, taskSeconds, withBrowserFixture } from "./browser.ts";
 import type { Log } from "./build.ts";
 import {
   type Benchmark,
@@ -299,8 +299,7 @@ interface RendererMemory {
 /** The private memory of the page's process, in MB: heaps, code and canvases. The workers are its threads. */
 async function rendererMemory(browser: Browser): Promise<RendererMemory> {
   const cdp = await browser.newBrowserCDPSession();
-  const { processInfo } = await cdp.send("SystemInfo.getProcessInfo");
-  const pids = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
+  const pids = (await pageRenderers(cdp)).map(({ id }) => id);
   const held = (): number => Math.max(...pids.map(privateMb));
   const live = async (): Promise<number> => {
     await cdp.send("Tracing.start", { transferMode: "ReturnAsStream", categories: "disabled-by-default-memory-infra" });

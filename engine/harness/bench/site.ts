@@ -1,17 +1,8 @@
 /** Serves the built site compressed from memory, like a static host. */
 import { createServer } from "node:http";
-import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
-import { filesIn } from "../../../bin/server.mjs";
+import { contentType, filesIn } from "../../../bin/server.mjs";
 import { listen } from "../loopback.ts";
-
-const TYPES: Readonly<Record<string, string>> = {
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".css": "text/css; charset=utf-8",
-  ".svg": "image/svg+xml",
-  ".woff2": "font/woff2",
-};
 
 interface File {
   readonly type: string;
@@ -30,10 +21,8 @@ const sites = new Map<string, ReadonlyMap<string, File>>();
 
 function compress(folder: string): ReadonlyMap<string, File> {
   const files = new Map<string, File>();
-  for (const [path, content] of filesIn(folder)) {
-    const type = TYPES[extname(path)];
-    if (type !== undefined) files.set(path, { type, packed: gzipSync(content, { level: 9 }) });
-  }
+  for (const [path, content] of filesIn(folder))
+    files.set(path, { type: contentType(path), packed: gzipSync(content, { level: 9 }) });
   return files;
 }
 
