@@ -72,6 +72,7 @@ export class ProposalBatcher {
     if (batch.length === 0) return;
     this.#batch = [];
     const shared = this.#shared.take();
+    if (service.withdrawsProposals?.(peer.role) === true) return;
     const proposals = batch.map(
       ({ proposal, from, to }): Proposal =>
         proposal ?? { type: "normal", data: batch.length === 1 ? shared : shared.subarray(from, to) },

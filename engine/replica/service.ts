@@ -91,6 +91,8 @@ export interface Service {
    * pause then learns of the new term first, and forwards the proposals to its successor.
    */
   readonly proposesAside?: boolean;
+  /** Asked before each batch is proposed. A batch that is withdrawn reaches no log, and no callback follows. */
+  withdrawsProposals?(role: PeerStatus["role"]): boolean;
   /** Called first if the member was launched with flags. */
   configure?(flags: LaunchFlags): void;
   /** Called before any input, but after `restore` (if the disk held a snapshot) or `resume`. */

@@ -122,9 +122,7 @@ export class Ensemble {
       tree: { overflow: "sticks", counters: {} },
     } as const;
     this.#host = new InlineHost((spec, env) =>
-      spec.kind === "member"
-        ? new Replica(replica, new ZooKeeperService(spec.id, zookeeper), env)
-        : new ClientProcess(env),
+      spec.kind === "member" ? new Replica(replica, new ZooKeeperService(env, zookeeper), env) : new ClientProcess(env),
     );
     const latency = { latencyMin: MS / 2, latencyMax: MS / 2 };
     this.#sim = new Simulator(

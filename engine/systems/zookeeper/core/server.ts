@@ -268,6 +268,11 @@ export class ZooKeeperServer {
     return `zxid ${this.#machine.zxid}`;
   }
 
+  /** As of the last `onLeaderChange`. */
+  get isLeading(): boolean {
+    return this.#leader === this.#id;
+  }
+
   get machine(): ZooKeeperMachine {
     return this.#machine;
   }

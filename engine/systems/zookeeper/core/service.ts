@@ -5,7 +5,7 @@ import type { NodeId } from "../../../raft/types.ts";
 import type { LogCommand } from "../../../replica/command.ts";
 import type { AppliedEntry, Service, ServiceHost } from "../../../replica/service.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Stamp } from "../../../sim/process.ts";
+import { type ConnectionId, type Env, predates, type Stamp } from "../../../sim/process.ts";
 import { nearest } from "../../../sim/timers.ts";
 import type { ToServer } from "./api.ts";
 import type { MachineCheckpoint } from "./machine.ts";
@@ -23,11 +23,12 @@ export class ZooKeeperService implements Service {
   #host: ServiceHost | null = null;
   /** True after resuming from a checkpoint, in which case the server has already booted. */
   #resumed = false;
+  readonly #forwardsWhenDeposed: boolean;
 
-  /** @param id this member's ID */
-  constructor(id: ProcessId, config: ZooKeeperConfig) {
+  constructor(env: Pick<Env, "id" | "engine">, config: ZooKeeperConfig) {
+    this.#forwardsWhenDeposed = predates(13, env);
     const running = (): ServiceHost => present(this.#host, "a service is started before it is asked");
-    this.#server = new ZooKeeperServer(id, config, {
+    this.#server = new ZooKeeperServer(env.id, config, {
       propose: (command) => void running().propose(command),
       transmit: (connection, packet) => running().transmit(connection, packet),
       close: (connection) => running().close(connection),
@@ -72,6 +73,14 @@ export class ZooKeeperService implements Service {
 
   /** A refused proposal is retried after a timeout, unless the leader has changed by then. */
   onDropped(): void {}
+
+  /**
+   * A leader that resumes from a pause finds every session overdue, and learns of its successor in the same instant.
+   * Raft would forward those expiries to the successor, but in ZooKeeper a deposed leader's proposals go nowhere.
+   */
+  withdrawsProposals(role: PeerStatus["role"]): boolean {
+    return this.#server.isLeading && role !== "leader" && !this.#forwardsWhenDeposed;
+  }
 
   onRoleChange({ leader }: PeerStatus, stamp: Stamp): void {
     this.#server.onLeaderChange(leader as string | null as ProcessId | null, stamp);

@@ -85,6 +85,21 @@ describe("a session", () => {
     expect(stage.of("session-expired")).toEqual([]);
   });
 
+  it("survives a former leader that resumes from a pause and finds it overdue", () => {
+    const old = holderAndWaiter()
+      .until(9 * SECOND)
+      .leader();
+    const servers = ALL.filter((id) => id !== old);
+    // B's pings wait for the paused leader, and make it look at its timers before it hears of its successor.
+    const stage = holderAndWaiter({ servers: [old] }, { servers }).until(9 * SECOND);
+    stage.command({ type: "pause", process: old });
+    stage.until(60 * SECOND);
+    stage.command({ type: "resume", process: old });
+    stage.until(70 * SECOND);
+    expect(stage.of("session-ran-out").map((event) => event.process)).toContain(old);
+    expect(stage.of("znode-deleted")).toEqual([]);
+  });
+
   it("whose client is partitioned with the old leader expires on the other side, and the client learns that after healing", () => {
     const stage = holderAndWaiter().until(8 * SECOND);
     const old = stage.leader();

@@ -118,7 +118,7 @@ export class ZkEnsembleFixture {
   #newHost(): InlineHost {
     return new InlineHost((spec, env) =>
       spec.kind === "member"
-        ? new Replica(spec.config as never, new ZooKeeperService(spec.id, DEFAULT_ZOOKEEPER), env)
+        ? new Replica(spec.config as never, new ZooKeeperService(env, DEFAULT_ZOOKEEPER), env)
         : new Program(this.#scripts.find(({ name }) => name === spec.id) as ZkClientScript, env),
     );
   }
