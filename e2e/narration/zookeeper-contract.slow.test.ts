@@ -9,7 +9,7 @@ import type { Shown } from "./stack/shown.ts";
 import { missedWrongNames, QUEUE, seedsOf, Watched } from "./stack/testing.ts";
 import { ZOOKEEPER } from "./stack/zookeeper/contract.ts";
 
-const SEEDS = seedsOf(5);
+const SEEDS = seedsOf(12);
 const VARIANTS = ["mended", "published", "herd", "expired-only", "asks-owner"];
 
 beforeAll(() => loadLang("en"));

@@ -1,7 +1,8 @@
 /** The headline above ZooKeeper's picture. */
-import { clientName, present } from "../../../../engine/index.ts";
+import { clientName, type Micros, present, SECOND } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { everLed } from "../../../shared/view/facts.ts";
+import { ofKind } from "../stack/chain.ts";
 import { letterOf } from "../stack/client-model.ts";
 import { hasChangedLeader } from "../stack/raft/choose-chain.ts";
 import { isOfOldZnodes, meaningOfChain, zooKeeperOf } from "../stack/zookeeper/entries.ts";
@@ -55,6 +56,9 @@ const MESSAGES = defineMessages({
     untilExpiry: "它会一直留到会话结束。",
   },
 });
+
+/** How long an expiry can be the headline after it has been applied. */
+const EXPIRY_SHOWN: Micros = SECOND;
 
 const RULES: readonly Rule<LockFacts>[] = [
   strandedWrite,
@@ -116,6 +120,8 @@ function changeOfLeader(facts: LockFacts): Headline | null {
 
 function expiredSession({ view, language, chain }: LockFacts): Headline | null {
   if (chain?.kind !== "expiry" || chain.entry?.stage === "lost") return null;
+  // A slow server may tell its watcher seconds after the znode has gone, which brings the steps back.
+  if (view.at > (ofKind(chain.legs, "apply")[0]?.start ?? view.at) + EXPIRY_SHOWN) return null;
   const meaning = meaningOfChain(view, chain.legs);
   if (meaning.owner === null) return null;
   const { expired, throughLog } = MESSAGES[language.lang];

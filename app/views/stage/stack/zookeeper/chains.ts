@@ -40,22 +40,22 @@ export function zooKeeperChain(view: Mirror, isStepping: boolean): Chain | null 
     hasChangedLeader(view) &&
     at < status.since + RECONNECTING &&
     lastActionAt(view) < status.since;
-  if (chain !== null && chain.kind !== "election") return chain;
-  if (
-    chain === null &&
-    (!isNew || areConnected(view) || legsOf(view).some(({ kind, start }) => kind === "apply" && start > status.since))
-  )
-    return null;
+  const isReconnecting =
+    isNew && !areConnected(view) && !legsOf(view).some(({ kind, start }) => kind === "apply" && start > status.since);
+  const election = chain?.kind === "election" ? chain : null;
+  // If a follower's catching up came between, the new leader would be announced twice.
+  const goesOn = isReconnecting && (chain === null || chain.kind === "catch-up");
+  if (election === null && !goesOn) return chain;
   const progress = [
     ["silence", true],
     ["votes", status.leader !== null],
     ["leads", areConnected(view)],
   ] as const;
   return {
-    id: chain?.id ?? 0,
+    id: election?.id ?? 0,
     kind: "election",
     steps: stepsOf(progress, () => "now"),
-    legs: chain?.legs ?? [],
+    legs: election?.legs ?? [],
     entry: undefined,
   };
 }

@@ -20,9 +20,13 @@ export const znodesIn = ({ keys }: Meaning): string[] => keys.filter((path) => p
 
 /** Whether an entry's znodes are all from its client's earlier attempts. */
 export function isOfOldZnodes({ lab }: Mirror, meaning: Meaning): boolean {
-  const { identity = null, leftBehind = [] } = lab?.clients.find(({ id }) => id === meaning.owner) ?? {};
+  const { identity = null, leftBehind = [], loss } = lab?.clients.find(({ id }) => id === meaning.owner) ?? {};
   const paths = znodesIn(meaning);
-  return paths.length > 0 && paths.every((path) => (identity === null ? leftBehind.includes(path) : path !== identity));
+  const hasExpired = (path: string): boolean =>
+    verbIn(meaning) === "expire" && !lab?.queue.some((place) => place.identity === path);
+  // A znode that has expired is no longer listed as left behind. Had it been this attempt's, that would have a loss.
+  const wasLeft = (path: string): boolean => leftBehind.includes(path) || (hasExpired(path) && loss === undefined);
+  return paths.length > 0 && paths.every((path) => (identity === null ? wasLeft(path) : path !== identity));
 }
 
 /** A chain's entry, or the one that it is about to become. */
