@@ -27,10 +27,15 @@ const QUICK_SITE = join(ROOT, ".tmp/quick-site");
 let quick;
 /** The stories whose posters the journeys open. */
 const QUICK_STORIES = ["figure-8", "pause-open-write"];
+/** The viewports in which the journeys open a live page. In another one, the request for a still fails the test. */
+const QUICK_WINDOWS = [
+  { width: 1_280, height: 800 },
+  { width: 1_366, height: 700 },
+];
 const QUICK_TARGETS = ["app", "stills", "replays", "engines", "lessons", "sdk", "player"];
 /** The quick tier builds only what its journeys open, so its site stays out of `dist/`. */
 const buildQuickSite = () =>
-  (quick ??= quietBuilder({ stories: QUICK_STORIES }).then((builder) =>
+  (quick ??= quietBuilder({ stories: QUICK_STORIES, windows: QUICK_WINDOWS }).then((builder) =>
     Promise.all([writeSite(builder, { folder: QUICK_SITE, targets: QUICK_TARGETS }), builder.build("commands")]),
   ));
 

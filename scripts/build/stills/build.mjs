@@ -12,7 +12,7 @@ import { importSource } from "../../vite/bundle.mjs";
  */
 
 /** @type {typeof import("./format.ts")} */
-const { CLEARANCE, differsOnlyInLengths, makeStretchy, placeIn, sliced, stillPath } = await importSource(
+const { CLEARANCE, differsOnlyInLengths, makeStretchy, nearestWindow, placeIn, sliced, stillPath } = await importSource(
   "scripts/build/stills/format.ts",
 );
 
@@ -23,16 +23,22 @@ const FONTS = /** @type {const} */ (["narrow", "wide"]);
 /** The distances at which a window's neighbours are tried, until two of them have the same words. */
 const STEPS = [12, -12, 5, -5, 2, -2, 1, -1];
 
-/** @param {import("../targets.mjs").Job} job */
-export async function buildStills({ files, folderOf }) {
+/**
+ * @param {import("../targets.mjs").Job} job
+ * @param {readonly Room[]} [only] the browser windows that need a still, if not all do
+ */
+export async function buildStills({ files, folderOf }, only) {
   /** @type {import("../../../app/pages/home/head.ts").HeadData} */
   const { routes } = readJson(folderOf("app"), "head.json");
   const site = join(folderOf("app"), "files");
   const named = [...new Set(readText(site, "index.html").match(/(?<=(?:src|href)="\.\/)assets\/[^"]+/g))];
   const entry = named.find((file) => file.endsWith(".js")) ?? "";
   const pages = Object.values(routes).flatMap(({ files: own, stills }) => {
+    if (stills === undefined) return [];
     const sheets = [...named, ...own].filter((file) => file.endsWith(".css"));
-    return stills === undefined ? [] : LANGS.map((lang) => drawPage({ site, entry, sheets }, stills, lang));
+    const windows = only?.flatMap((one) => nearestWindow(stills.name, stills.windows, one) ?? []) ?? stills.windows;
+    if (windows.length === 0) return [];
+    return LANGS.map((lang) => drawPage({ site, entry, sheets }, { ...stills, windows: [...new Set(windows)] }, lang));
   });
   for (const [path, moments] of (await Promise.all(pages)).flat()) {
     const packed = deflateRawSync(JSON.stringify(sliced(moments)), { level: 9 });
