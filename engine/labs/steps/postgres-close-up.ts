@@ -18,8 +18,8 @@ export interface ShortForm {
   readonly resultsIn?: (row: TextRow) => readonly RequestResult[];
 }
 
-/** It only keeps a session from being idle. */
-const HEARTBEAT = "SELECT 1";
+/** It resets the idle timeout. If it were hidden, the countdown would start again for no visible reason. */
+const HEARTBEAT: ShortForm = { statement: /^SELECT 1$/, text: "SELECT 1" };
 
 export const withToken = ([token]: TextRow): RequestResult[] => [
   { is: "rows", value: 1 },
@@ -28,7 +28,8 @@ export const withToken = ([token]: TextRow): RequestResult[] => [
 
 /** A statement that has no short form is shown by its first word. */
 export function statementReader(forms: readonly ShortForm[]) {
-  const formOf = (sql: string): ShortForm | undefined => forms.find(({ statement }) => statement.test(sql));
+  const formOf = (sql: string): ShortForm | undefined =>
+    [HEARTBEAT, ...forms].find(({ statement }) => statement.test(sql));
   const shorten = (sql: string): string => {
     const form = formOf(sql);
     const found = form?.statement.exec(sql);
@@ -36,7 +37,7 @@ export function statementReader(forms: readonly ShortForm[]) {
   };
   return (data: unknown, previous: string | undefined): ShortRequest | null => {
     const message = data as PgClientMessage;
-    if (message.type !== "pg-query" || message.sql === HEARTBEAT) return null;
+    if (message.type !== "pg-query") return null;
     const statements = message.sql.split("; ").filter((sql) => !sql.startsWith("SET "));
     if (statements.length === 0) return null;
     const text = statements.map(shorten).join("; ");

@@ -100,7 +100,7 @@ function holdOfTurn({ holds, spans }: Account, id: ProcessId, at: Micros): Hold 
 
 /** Answers a client that thinks it holds the lock. */
 function answerTo(strings: CardStrings, { id, standing, lease }: CardClient, account: Account, at: Micros): string {
-  const ago = (time: Micros): number => Math.floor((at - time) / SECOND);
+  const ago = (time: Micros): number => Math.round((at - time) / SECOND);
   const { from = at, to = null, ending } = holdOfTurn(account, id, at) ?? {};
   if (standing === "other-lock") return strings.lab.otherLock;
   if (standing === "stale-holder")

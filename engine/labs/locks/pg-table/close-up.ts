@@ -10,7 +10,7 @@ const requestIn = statementReader([
   { statement: /^INSERT .* RETURNING token/, text: "INSERT … WHERE until < now()", resultsIn: withToken },
   { statement: /^INSERT /, text: "INSERT … WHERE until < my time" },
   { statement: /^UPDATE locks SET owner = NULL/, text: "UPDATE owner = NULL WHERE owner = me" },
-  { statement: /^UPDATE /, text: "UPDATE until WHERE owner = me" },
+  { statement: /^UPDATE /, text: "UPDATE … WHERE owner = me" },
 ]);
 
 export function closeUp(config: LabConfig): CloseUp {

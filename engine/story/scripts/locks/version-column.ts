@@ -36,8 +36,8 @@ export const VERSION_COLUMN: ScriptedStory = {
         when: atStep(A, "read"),
         title: ["Both want to add one.", "两个客户端都想加一。"],
         text: [
-          "Nobody locks anything. A and B each read the count, 0, and note its version: a number that every write raises. Here it is etcd’s revision.",
-          "谁也不加锁。A 和 B 都读到计数是 0，并记下它的版本号。每写一次，版本号就会变大；这里用的是 etcd 的 revision。",
+          "Nobody locks anything. A and B each read the count, 0, and note its version: a number that every write raises. Here it is etcd’s revision, or 0 before any write.",
+          "谁也不加锁。A 和 B 都读到计数是 0，并记下它的版本号。每写一次，版本号就会变大；这里用的是 etcd 的 revision，还没写过时为 0。",
         ],
         claims: [all({ is: "row", value: "0", version: 0 }, holds(A), holds(B))],
         show: "lock",
@@ -57,8 +57,8 @@ export const VERSION_COLUMN: ScriptedStory = {
         when: called(B, "txn"),
         title: ["B writes, on one condition.", "B 写入，但附带一个条件。"],
         text: [
-          "“Make it 1, if the version is still 0.” It is. The store checks and writes in one step, and the version moves on.",
-          "“如果版本还是 0，就改成 1。”条件成立。存储端一步完成检查和写入，版本号随之改变。",
+          "“Make it 1, if the version is still 0.” It is. The store checks and writes in one step. A new etcd gives its first write revision 2.",
+          "“如果版本还是 0，就改成 1。”条件成立。存储端一步完成检查和写入。在新的 etcd 里，第一次写入的 revision 是 2。",
         ],
         claims: [all({ is: "row", value: "1", version: 2 }, done(B))],
         show: "lock",

@@ -80,7 +80,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
       },
       {
         when: PAUSED,
-        title: ["The Lease stops changing.", "Lease 不再变化。"],
+        title: ["A is silent, so B takes over.", "A 没了动静，B 接手。"],
         text: [
           "B counts to 15, then writes its own name. It sends the resourceVersion that it read, so only one candidate can win.",
           "B 数满 15 秒，写上自己的名字。更新时带着读到的 resourceVersion，所以只有一个候选者能成功。",
@@ -110,7 +110,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         },
         branch: "cutOff",
         when: CUT_OFF,
-        title: ["A exits before B starts.", "A 先退出，B 才开始。"],
+        title: ["A stops before B starts.", "A 先停下，B 才开始。"],
         text: [
           "A waits 2 seconds, tries to renew for 10, and gives up. B waits at least 15. That gap is all that keeps them apart.",
           "A 等 2 秒，尝试续约 10 秒，然后放弃；B 至少要等 15 秒。两者不重叠，全靠这点时间差。",
@@ -128,7 +128,7 @@ export const KUBERNETES_LEASE: ScriptedStory = {
         },
         branch: "fastClock",
         when: CUT_OFF,
-        title: ["B starts before A exits.", "A 还没退出，B 就开始了。"],
+        title: ["B starts before A stops.", "A 还没停下，B 就开始了。"],
         text: [
           "A is isolated again, and B’s clock runs 50% fast. A clock that is merely set wrong would do no harm. Only its rate matters.",
           "A 又被隔离，而 B 的时钟走快了 50%。时间没对准并不要紧，要紧的是走得快慢。",

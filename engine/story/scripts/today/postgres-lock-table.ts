@@ -31,8 +31,8 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         when: believes(A),
         title: ["This lock is a row.", "这把锁是一行数据。"],
         text: [
-          "A has inserted its name and an expiry, and n1 has committed. The replicas lag behind.",
-          "A 插入了自己的名字和到期时间，n1 已经提交。副本还没跟上。",
+          "A has inserted its name and an expiry, and n1 has committed. The replicas are cut off, and have no copy.",
+          "A 插入了自己的名字和到期时间，n1 已经提交。副本与它断开了，还没有这一行。",
         ],
         claims: [always(holds(A)), always({ is: "kept", who: A, on: [N1] })],
         show: "lock",
@@ -78,8 +78,8 @@ export const POSTGRES_LOCK_TABLE: ScriptedStory = {
         when: 0.6,
         title: ["A’s INSERT does not return.", "A 的 INSERT 迟迟不返回。"],
         text: [
-          "n1 answers, and shows the row, only when a replica has the commit too. Do not cancel that wait: a cancelled commit reports success without a copy.",
-          "要等副本也收到这次提交，n1 才会答复，这一行也才查得到。不要取消这次等待：被取消的提交即使没有副本，也会报告成功。",
+          "With synchronous replication, n1 hides the new row and does not answer until a replica has it too. Do not cancel that wait: a cancelled commit reports success without a copy.",
+          "同步复制时，要等副本也收到这一行，n1 才会答复，这一行也才查得到。不要取消这次等待：被取消的提交即使没有副本，也会报告成功。",
         ],
         claims: [all(called(A, "INSERT"), not(believes(A))), never(all(believes(A), REPLICAS_CUT_OFF))],
         show: "lock",

@@ -53,8 +53,8 @@ export const POSTGRES_POOL: ScriptedStory = {
         when: waits(B),
         title: ["B gets the same session.", "B 拿到了同一个会话。"],
         text: [
-          "A session may take its own lock again, so PostgreSQL says yes at once. But A has not released it.",
-          "会话可以重复获取自己的锁，所以 PostgreSQL 立刻同意了。可 A 还没有释放它。",
+          "A session may take its own lock again, so PostgreSQL says yes at once. But A took it first and has not released it, so it is not B’s.",
+          "会话可以重复获取自己的锁，所以 PostgreSQL 立刻同意了。可 A 先拿到锁，而且还没释放，所以它不属于 B。",
         ],
         claims: [all(session(null, A, B), { is: "overlap" })],
         show: "lock",
@@ -123,8 +123,8 @@ export const POSTGRES_POOL: ScriptedStory = {
         when: session(null, A),
         title: ["A exits without unlocking.", "A 没解锁就结束了。"],
         text: [
-          "Its session lives on in the pool, and B waits for it. Unlock on every path, or close the connection for good.",
-          "它的会话还活在池里，B 一直等。每条路径上都要解锁，否则就彻底关闭连接。",
+          "Here A is one request, and the pool outlives it. Its session keeps the lock, so B waits. Unlock on every path, or close the connection for good.",
+          "这里的 A 只是一次请求，它结束了，连接池还在。它的会话仍持有锁，B 一直等。每条路径上都要解锁，否则就彻底关闭连接。",
         ],
         claims: [always(holds(A)), never(believes(A)), always(waits(B))],
         show: "lock",

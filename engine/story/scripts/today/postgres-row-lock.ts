@@ -78,10 +78,10 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         },
         branch: "timeout",
         when: PAUSED,
-        title: ["Ten idle seconds are allowed.", "最多空闲十秒。"],
+        title: ["Ten idle seconds end A’s session.", "空闲十秒，A 的会话被终止。"],
         text: [
-          "That is idle_in_transaction_session_timeout. Then the server ends A’s session, and B gets the row.",
-          "这就是 idle_in_transaction_session_timeout。时间一到，服务器就结束 A 的会话，B 得到这一行。",
+          "That is idle_in_transaction_session_timeout. It counts from A’s last statement, not from the pause. B gets the row, and ten seconds of its own.",
+          "这就是 idle_in_transaction_session_timeout。它从 A 的最后一条语句算起，而不是从停顿算起。B 得到这一行，也开始了自己的十秒。",
         ],
         claims: [{ is: "lease", who: A, seconds: 10 }, all(holds(B), wronglyBelieves(A)), always(PAUSED)],
         show: "lock",
@@ -109,8 +109,8 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
         when: believes(A),
         title: ["A has token 1.", "A 的 token 是 1。"],
         text: [
-          "It increments a column and commits. Then it locks the row with “AND token = mine”, and starts over if another client got a token in between. After the timeout B has 2.",
-          "它先把一列加一并提交，再带着条件“AND token = mine”锁住这一行；如果中间有别人取了号，就从头再来。超时之后，B 拿到的是 2。",
+          "Before BEGIN, it increments a column. Then it locks the row with “AND token = mine”, and starts over if another client got a token in between. After the timeout B has 2.",
+          "它在 BEGIN 之前先把一列加一，再带着条件“AND token = mine”锁住这一行；如果中间有别人取了号，就从头再来。超时之后，B 拿到的是 2。",
         ],
         claims: [{ is: "token", who: A, token: "1" }, all({ is: "token", who: B, token: "2" }, wrote(B))],
         show: "lock",
@@ -119,7 +119,10 @@ export const POSTGRES_ROW_LOCK: ScriptedStory = {
       {
         when: 14,
         title: ["The late write is refused.", "迟到的写入被拒绝。"],
-        text: ["The file has seen 2, and accepts nothing lower.", "文件已经见过 2，不再接受更小的号。"],
+        text: [
+          "The file has seen 2, and accepts nothing lower. B sends SELECT 1 to reset its own timeout.",
+          "文件已经见过 2，不再接受更小的号。B 靠发送 SELECT 1 来重置自己的超时。",
+        ],
         claims: [{ is: "refused", who: A }, NO_LOST_UPDATE],
         show: "lock",
         until: 16,

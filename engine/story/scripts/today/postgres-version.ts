@@ -48,7 +48,10 @@ export const POSTGRES_VERSION: ScriptedStory = {
       {
         when: counter(1),
         title: ["Both write 1.", "两者都写入 1。"],
-        text: ["PostgreSQL commits both, and one increment is lost.", "PostgreSQL 两次都提交了，结果少加了一次。"],
+        text: [
+          "PostgreSQL commits both, and one increment is lost. The count should be 2.",
+          "PostgreSQL 两次都提交了，结果少加了一次。计数本该是 2。",
+        ],
         claims: [all(done(A), done(B)), always(counter(1))],
         show: "lock",
         until: 6,
@@ -89,8 +92,8 @@ export const POSTGRES_VERSION: ScriptedStory = {
         when: counter(1),
         title: ["A hears nothing.", "A 没有收到回应。"],
         text: [
-          "Its increment is committed. If A simply started over, it would count twice.",
-          "这次加一已经生效。如果直接重来，就会算两遍。",
+          "A saw 1 inside its transaction, but cannot tell whether that committed. It did, so if A simply started over, it would count twice.",
+          "A 在自己的事务里看到了 1，却不知道是否提交成功。其实已经成功，如果直接重来，就会算两遍。",
         ],
         claims: [all(atStep(A, "commit"), counter(1)), never(done(A))],
         show: "lock",

@@ -47,8 +47,8 @@ export const REDISSON_REPLICA: ScriptedStory = {
         when: believes(A),
         title: ["One address, two servers.", "一个地址，两台服务器。"],
         text: [
-          "A hosted Redis often hides its replica. With useSingleServer, Redisson waits for none. Just now, n2 is not keeping up.",
-          "云上的 Redis 常把副本藏在一个地址后面。用 useSingleServer 时，Redisson 不等副本，而 n2 此刻正好没跟上。",
+          "A hosted Redis often hides its replica. With useSingleServer, Redisson waits for none. Just now, n2 is cut off from n1.",
+          "云上的 Redis 常把副本藏在一个地址后面。用 useSingleServer 时，Redisson 不等副本，而 n2 此刻正好与 n1 断开了。",
         ],
         claims: [always({ is: "kept", who: A, on: [N1] }), never(called(A, "WAIT"))],
         show: "lock",
@@ -97,7 +97,10 @@ export const REDISSON_REPLICA: ScriptedStory = {
       {
         when: NO_PRIMARY,
         title: ["The same failover, one holder.", "同样的切换，只有一个持有者。"],
-        text: ["A tries again, and gets the lock from n2. B waits.", "A 重试，从 n2 拿到锁。B 只能等待。"],
+        text: [
+          "A tries again, and gets the lock from n2. It sends no WAIT, because n2 has no replica. B has to wait.",
+          "A 重试，从 n2 拿到锁。n2 没有副本，所以 A 不发 WAIT。B 只能等待。",
+        ],
         claims: [all({ is: "primary", who: N2 }, believes(A), waits(B)), never(believes(B)), NEVER_TWO],
         show: "lock",
         field: "holder",

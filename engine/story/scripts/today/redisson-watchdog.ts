@@ -133,7 +133,7 @@ export const REDISSON_WATCHDOG: ScriptedStory = {
       },
       {
         when: believes(B),
-        title: ["Both worked, without any fault.", "没出任何故障，两者却同时工作过。"],
+        title: ["They overlapped, with no fault.", "没出任何故障，两者却同时工作过。"],
         text: [
           "At the end A’s unlock() throws IllegalMonitorStateException. If you see that in a log, two may have worked at once.",
           "最后，A 的 unlock() 抛出 IllegalMonitorStateException。日志里见到它，就可能有两个客户端同时工作过。",

@@ -70,13 +70,15 @@ function timerText(strings: RecordStrings, { timer, clock }: ClientDetail, at: M
   const elapsed = Math.max(0, clock.reading + (at - clock.at) * clock.rate - timer.startedAt);
   const passed = Math.floor(elapsed / SECOND);
   const span = timer.span / SECOND;
-  const left = Math.ceil((timer.span - elapsed) / SECOND);
+  const remaining = (timer.span - elapsed) / SECOND;
+  // The record's TTL beside it is rounded too, and the two must add up.
+  const left = remaining > 0 ? Math.max(1, Math.round(remaining)) : 0;
   const late = Math.floor((elapsed - timer.span) / SECOND);
   switch (timer.is) {
     case "unchanged":
       return strings.unchanged(passed, span);
     case "renewal":
-      return late > 0 ? strings.overdue(late) : strings.renewal(Math.max(0, left));
+      return late > 0 ? strings.overdue(late) : strings.renewal(left);
     case "renewing":
       if (passed === 0 && timer.counted !== undefined) return strings.tookOver(Math.floor(timer.counted / SECOND));
       return late > 0 ? strings.overdue(passed) : strings.renewing(passed, span);
@@ -87,6 +89,6 @@ function timerText(strings: RecordStrings, { timer, clock }: ClientDetail, at: M
       return late > 0 ? strings.watchdogOverdue(late) : strings.watchdogDue;
     case "retry":
       // A paused client sleeps on, whatever it has planned.
-      return left > 0 ? strings.retry(left) : undefined;
+      return left > 0 ? strings.retry(Math.ceil(remaining)) : undefined;
   }
 }

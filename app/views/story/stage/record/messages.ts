@@ -29,6 +29,8 @@ const EN = {
   },
   /** A column is narrower than a row. */
   columns: { holdCount: "holds", token: "token" } as Labels,
+  /** Redisson's token is no field of the hash, and its column has no room to say so. */
+  withTokenKey: (title: string) => `${title} + token key`,
   onServer: (title: string, server: string) => `${title}, on ${server}`,
   serverDown: (title: string, server: string) => `${title}: ${server} is down`,
   missing: (title: string) => `${title}: none`,
@@ -101,6 +103,7 @@ const ZH: typeof EN = {
     advisoryLock: { timeout: "空闲超时" },
   },
   columns: { holdCount: "重入", token: "token" },
+  withTokenKey: (title) => `${title}和 token 键`,
   onServer: (title, server) => `${server} 上：${title}`,
   serverDown: (title, server) => `${title}：${server} 已宕机`,
   missing: (title) => `${title}：不存在`,

@@ -69,7 +69,8 @@ export function recordModelAt(moment: RecordMoment, lang: Lang): RecordModel | u
       const remark = isOff(copy) ? strings.down : isMissing(record, i, at) ? absent : undefined;
       return { label: copy.server ?? "", cells: remark === undefined ? cellsOf(i) : [{ text: remark, tone: "quiet" }] };
     });
-    return { title, columns: shown.map((field) => ({ field, label: strings.columns[field] ?? labelOf(field) })), rows };
+    const columns = shown.map((field) => ({ field, label: strings.columns[field] ?? labelOf(field) }));
+    return { title: kind === "hash" && shown.includes("token") ? strings.withTokenKey(title) : title, columns, rows };
   }
 
   const [copy = { server: null, fields: null }] = copies;
