@@ -1,8 +1,8 @@
 /** A fixture for the package as a user gets it. All tests of a run share one installation, and must not change it. */
-import { spawnSync, type SpawnSyncReturns } from "node:child_process";
+import type { SpawnSyncReturns } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import spawn from "cross-spawn";
+import { spawnSync } from "cross-spawn";
 import { ROOT } from "../scripts/lib/files.mjs";
 import { expect, test as base } from "./harness.ts";
 
@@ -32,7 +32,7 @@ export const test = base.extend<{ readonly installed: Installed }>({
 export const scratchFolder = (): string => mkdtempSync(join(temporary(), "work-"));
 
 export function npm(cwd: string, ...args: string[]): string {
-  const { status, stdout, stderr } = spawn.sync("npm", args, { cwd, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync("npm", args, { cwd, encoding: "utf8" });
   expect(status, stderr).toBe(0);
   return stdout.trim();
 }

@@ -82,7 +82,7 @@ const SHORT = /lockstep export \S+\.json |--list-faults/;
 function guideCommands(): string[] {
   const commands = ["README.md", ...listFiles(join(ROOT, "docs/guides")).map((name) => `docs/guides/${name}`)]
     .flatMap((file) => blocksOf(file, "sh").flatMap((block) => block.split("\n")))
-    .filter((line) => line.startsWith("npx ") && !SERVERS.test(line));
+    .filter((line) => /^(npx |node examples\/)/.test(line) && !SERVERS.test(line));
   expect(commands.length).toBeGreaterThan(10);
   return [...new Set(commands)];
 }
@@ -99,7 +99,7 @@ function expectToRun(commands: readonly string[], { folder, project }: Installed
   for (const command of commands) {
     const tool = / -- (go|mvn) /.exec(command)?.[1];
     if (tool !== undefined && spawnSync(tool, ["help"]).error !== undefined) continue;
-    const cwd = command.includes(" tsx ") ? ROOT : folder;
+    const cwd = command.startsWith("node examples/") ? ROOT : folder;
     const { status, stdout, stderr } = spawnSync(command, { cwd, shell: true, encoding: "utf8" });
     expect.soft(status, `${command}\n${stdout}${stderr}`).toBe(FAILING.test(command) ? 1 : 0);
   }

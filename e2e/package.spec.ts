@@ -5,7 +5,7 @@ import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
-import spawn from "cross-spawn";
+import { spawn } from "cross-spawn";
 import { TestGrpcClient } from "../engine/harness/gateway/client.ts";
 import { launch, WITH_PAGE } from "../engine/harness/gateway/launch.ts";
 import { listFiles, ROOT } from "../scripts/lib/files.mjs";

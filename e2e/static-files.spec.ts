@@ -31,7 +31,9 @@ test("a slow first visit keeps the system's font, later pages have Inter, and an
   prefixed,
 }) => {
   const requests: string[] = [];
-  page.on("request", (request) => void (request.resourceType() === "font" && requests.push(request.url())));
+  page.on("request", (request) => {
+    if (request.resourceType() === "font") requests.push(request.url());
+  });
   await page.clock.install();
   await page.addInitScript(() => {
     performance.getEntriesByType = () => [{ requestStart: 0, responseEnd: 150 } as PerformanceNavigationTiming];

@@ -1,5 +1,5 @@
 /**
- * `npx --no-install tsx scripts/listings.mjs`: compiles every variant of every listing against the real libraries
+ * `node scripts/listings.mjs`: compiles every variant of every listing against the real libraries
  * (docs/internals/listings.md). Arguments select languages. `--planted` injects an error into each listing and checks
  * that the compiler rejects it.
  */

@@ -1,5 +1,5 @@
 /**
- * `npx --no-install tsx scripts/report-cards.mjs [PROGRAM…]`: searches lock programs, and records their report cards for
+ * `node scripts/report-cards.mjs [PROGRAM…]`: searches lock programs, and records their report cards for
  * the page `compare/` and for the tests. Default: every program, which takes about ten minutes.
  */
 import { readFileSync, writeFileSync } from "node:fs";

@@ -50,7 +50,7 @@ jobs:
           fetch-depth: 0 # older engines are built from their commits
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - uses: actions/setup-go@v6
         with:

@@ -15,7 +15,7 @@ concurrency: pages
 jobs:
   publish:
     runs-on: ubuntu-latest
-    container: node:24-bookworm # runs as root, so it can install the fonts for previews
+    container: node:26-bookworm # runs as root, so it can install the fonts for previews
     environment:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}

@@ -18,9 +18,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [22, 24]
-        include:
-          - { os: ubuntu-latest, node: 20 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -29,14 +26,14 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - uses: ./.github/actions/raft-transcripts
       - run: npm test
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: screenshots-${{ matrix.os }}-${{ matrix.node }}
+          name: screenshots-${{ matrix.os }}
           path: .tmp/e2e/**/*.png
           include-hidden-files: true
 
@@ -49,7 +46,7 @@ jobs:
           fetch-depth: 0 # older engines are built from their commits
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - uses: actions/setup-go@v6
         with:

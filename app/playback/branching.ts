@@ -48,13 +48,7 @@ const FAULTS = ["crash", "pause", "cut", "drop"] as const;
 
 /** A command's category, by which branches are named. `poll` turns pre-vote on, and `rule` disables a safety rule. */
 export type ActionKind =
-  | (typeof SETTINGS | typeof FAULTS)[number]
-  | "delay"
-  | "clock"
-  | "back"
-  | "heal"
-  | "ask"
-  | "other";
+  (typeof SETTINGS | typeof FAULTS)[number] | "delay" | "clock" | "back" | "heal" | "ask" | "other";
 
 const KINDS: Partial<Record<Command["type"], ActionKind>> = {
   crash: "crash",

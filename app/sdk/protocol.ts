@@ -15,13 +15,7 @@ export const VERSION = 1;
  * reader's turn in that scene, which ends its chapter. Only a user's story that goes on after its last caption has `end`.
  */
 export type Mark =
-  | number
-  | "start"
-  | "end"
-  | "poster"
-  | "overlap"
-  | "verdict"
-  | `${"scene" | "step"}:${number}${"" | "+"}`;
+  number | "start" | "end" | "poster" | "overlap" | "verdict" | `${"scene" | "step"}:${number}${"" | "+"}`;
 
 export interface Settings {
   /** "deserved" is an older name for "auto". */

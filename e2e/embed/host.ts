@@ -40,7 +40,7 @@ export interface Hosts {
   file(name: string, content: string): void;
   frame(fragment: string, width?: number, height?: number): string;
   /** Mounts an embed on a third-party page. The page has it as the global `mounted`, and its events in `heard`. */
-  mount(page: Page, options: MountOptions): Promise<void>;
+  mount(page: Page, options: Omit<MountOptions, "file">): Promise<void>;
 }
 
 export const test = base.extend<{ readonly hosts: Hosts }>({

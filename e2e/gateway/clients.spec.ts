@@ -10,7 +10,7 @@ import { variantOf } from "../tiers.ts";
 // One after the other: the first of each language fetches and compiles its libraries.
 test.describe.configure({ mode: "default", timeout: 600_000 });
 
-const tsx = (file: string) => [process.execPath, "--import", "tsx", file];
+const node = (file: string) => [process.execPath, file];
 // As the listings are compiled, so that Go's cache serves both.
 const go = (work: string) => [
   installed("go"),
@@ -28,7 +28,7 @@ const java = () => [installed("mvn"), "-B", "-q", "-f", "examples/java"];
 
 const CLIENTS = [
   ["etcdctl", "all answered", () => [installed("bash"), "e2e/gateway/etcdctl.sh", installed("etcdctl")]],
-  ["etcd3", "all answered", () => tsx("e2e/gateway/etcd3.ts")],
+  ["etcd3", "all answered", () => node("e2e/gateway/etcd3.ts")],
   ["lock.test", "--- PASS", () => go("10ms")],
   ["MyLock", "Each worked alone.", java],
 ] as const;
@@ -106,7 +106,7 @@ test("with a certificate, the ports also accept TLS", async ({ start }) => {
 });
 
 test("the example in TypeScript passes", async ({ start }) => {
-  expect(await start(tsx("examples/typescript/lock.test.ts"))).toEqual(ended(0, "pass 1"));
+  expect(await start(node("examples/typescript/lock.test.ts"))).toEqual(ended(0, "pass 1"));
 });
 
 for (const [name, command, faults, code, says] of [

@@ -65,9 +65,7 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
 
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(page.getByText("real time", { exact: true })).toBeVisible();
-  await expect(
-    async () => void (await new TestGrpcClient(follower).call("KV/Range", { key, serializable: true })),
-  ).toPass();
+  await expect(() => new TestGrpcClient(follower).call("KV/Range", { key, serializable: true })).toPass();
 });
 
 test("time advances without frames; a shared run warns, masks values, and replays without a socket", async ({

@@ -116,7 +116,7 @@ test("files are opened and saved, names are completed, and another runtime is an
   await openEditor(page, "redis-buggy");
   const buffer = Buffer.from(`\ufeff${sample("semaphore-mutex.ts").replaceAll("\n", "\r\n")}`, "utf16le");
   await page.locator("main input[type=file]").setInputFiles({ name: "mine.ts", mimeType: "text/plain", buffer });
-  await expect(page.getByText(/redis-semaphore 5\.8\.0 ·.* simulated transport/)).toBeVisible();
+  await expect(page.getByText(/redis-semaphore 6\.0\.0 ·.* simulated transport/)).toBeVisible();
   expect(readFileSync(await download(page, /^Save$/, scratchFolder()), "utf8")).toBe(sample("semaphore-mutex.ts"));
 
   await expect.poll(() => virtualTime(page)).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ByteReader, ByteWriter, crc32c } from "./bytes.ts";
 
@@ -11,7 +11,7 @@ function crcBitByBit(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-it("computes CRC-32C over any part of a buffer, also in two steps", () => {
+it("computes CRC-32C over any part of a buffer, also in two steps", async () => {
   expect(crc32c(new TextEncoder().encode("123456789"))).toBe(0xe3069283);
   const property = fc.property(
     fc.uint8Array({ minLength: 20, maxLength: 90 }),
@@ -22,10 +22,10 @@ it("computes CRC-32C over any part of a buffer, also in two steps", () => {
       expect(crc32c(view, cut, view.length, crc32c(view, 0, cut))).toBe(crcBitByBit(view));
     },
   );
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-it("writes text as UTF-8 and any safe integer, after whatever came before", () => {
+it("writes text as UTF-8 and any safe integer, after whatever came before", async () => {
   const text = fc.oneof(
     fc.string(),
     fc.string({ unit: "binary" }),
@@ -42,5 +42,5 @@ it("writes text as UTF-8 and any safe integer, after whatever came before", () =
     expect(read).toEqual(fields.map(([value, number]) => [[...new TextEncoder().encode(value)], number]));
     expect(reader.left).toBe(0);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -359,7 +359,7 @@ function isShortAscii(bytes: Uint8Array): boolean {
 export function utf8Decode(bytes: Uint8Array): string {
   if (isShortAscii(bytes)) return String.fromCharCode.apply(null, bytes as unknown as number[]);
   let text = "";
-  for (let i = 0; i < bytes.length; ) {
+  for (let i = 0; i < bytes.length;) {
     const byte = bytes[i] as number;
     const length = byte < 0x80 ? 1 : byte < 0xc2 ? 0 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : byte < 0xf5 ? 4 : 0;
     if (length === 0) throw new MalformedBytes("not UTF-8");

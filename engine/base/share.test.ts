@@ -18,8 +18,8 @@ it("distinguishes a missing key from an undefined one, and an array from an obje
   expect(share(null, {})).toStrictEqual({});
 });
 
-it("returns a value equal to `after`, for any `before`", () => {
-  fc.assert(
+it("returns a value equal to `after`, for any `before`", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       expect(share(before, after)).toStrictEqual(after);
       expect(share(before, structuredClone(before))).toBe(before);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ByteWriter, crc32c, sameBytes } from "./bytes.ts";
 import { NestedWriter } from "./nested-writer.ts";
@@ -23,7 +23,7 @@ function write(out: NestedWriter, field: Field): void {
   out.closeLength(start);
 }
 
-it("a splicing writer produces the bytes, lengths and checksums of a copying writer", () => {
+it("a splicing writer produces the bytes, lengths and checksums of a copying writer", async () => {
   const property = fc.property(leaf, message, (before, fields) => {
     const results = [false, true].map((splicing) => {
       const inner = new NestedWriter(16, { splicing });
@@ -40,7 +40,7 @@ it("a splicing writer produces the bytes, lengths and checksums of a copying wri
     expect(sameBytes(spliced.bytes, copied.bytes)).toBe(true);
     expect([spliced.tail, spliced.crc]).toEqual([copied.tail, crc32c(copied.bytes)]);
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 it("keeps a large field by reference, and forgets it once it is taken", () => {

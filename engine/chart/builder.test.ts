@@ -6,7 +6,7 @@ import { ChartBuilder } from "./builder.ts";
 import { isFault } from "../trace/view.ts";
 import { covers, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
-import type { LaneIndex } from "./lanes.ts";
+import { LaneIndex } from "./lanes.ts";
 import { chartOf, runOf, traceOf } from "./testing.ts";
 
 const RUN = runOf("pause-open-write");
@@ -41,7 +41,7 @@ describe("a chart", () => {
   });
 
   it("shows the recovered entries after a crash that lost their unsynced replacements", () => {
-    const detail = new DetailBuilder({} as LaneIndex, () => ({}) as never);
+    const detail = new DetailBuilder(new LaneIndex([], null), () => ({}) as never);
     const entry = (index: number, term: number) => ({ index, term, label: `${term}/${index}` });
     const events = [
       { type: "entries-shown", entries: [entry(1, 1), entry(2, 1)] },

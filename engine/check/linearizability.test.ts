@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   EMPTY_STORE,
@@ -222,8 +222,8 @@ const history = fc
   });
 
 describe("generated histories", () => {
-  it("a sequential store's history is linearizable, despite overlaps and lost responses", () => {
-    fc.assert(
+  it("a sequential store's history is linearizable, despite overlaps and lost responses", async () => {
+    await fc.assert(
       fc.property(history, ({ operations }) => {
         expect(checkLinearizable(ETCD_MODEL, operations).result).toBe("linearizable");
       }),
@@ -231,8 +231,8 @@ describe("generated histories", () => {
     );
   });
 
-  it("a history that ends in a planted stale read is not linearizable", () => {
-    fc.assert(
+  it("a history that ends in a planted stale read is not linearizable", async () => {
+    await fc.assert(
       fc.property(history, fc.nat(), ({ operations, state }, draw) => {
         fc.pre(state.revision > 1 && operations.every(({ output }) => output !== null));
         const old = stateAt(state, 1 + (draw % (state.revision - 1)));

@@ -33,7 +33,4 @@ export type ExpiryNotice = Timed &
   );
 
 export type RunNotice =
-  | FaultNotice
-  | LockNotice
-  | ExpiryNotice
-  | (Timed & { readonly type: "warning"; readonly message: string });
+  FaultNotice | LockNotice | ExpiryNotice | (Timed & { readonly type: "warning"; readonly message: string });

@@ -1,5 +1,5 @@
 /** A draft keeps the module's defaults, passes only what it has tested, and does not depend on spelling. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { pastedModule } from "../harness/own-locks/samples.ts";
 import { confirmed, guessesIn, joinSource, splitSource } from "../labs/own/driver.ts";
@@ -144,7 +144,7 @@ it.each([
   ["a sound wrapper", PAIR + WITH_LOCK],
   ["a wrapper without finally", PAIR + WITH_LOCK.replace("try { await fn(); } finally {", "{ await fn();")],
   ["a blind release", HEAD + ACQUIRE + RELEASE.replace(/redis.*/, "redis.del(name);")],
-])("renaming the identifiers of %s keeps its verdict or asks", (_, module) => {
+])("renaming the identifiers of %s keeps its verdict or asks", async (_, module) => {
   const verdict = verdictOf(module);
   expect(verdict).not.toMatch(/^\?/);
   const present = IDENTIFIERS.filter((one) => module.includes(one));
@@ -156,7 +156,7 @@ it.each([
     const renamed = verdictOf(module.replaceAll(/\w+/g, (word) => to[from.indexOf(word)] ?? word));
     expect([verdict, "?"]).toContain(renamed.startsWith("?") ? "?" : renamed);
   });
-  fc.assert(keepsVerdict, { seed: 1, numRuns: 3, endOnFailure: true });
+  await fc.assert(keepsVerdict, { seed: 1, numRuns: 3, endOnFailure: true });
 });
 
 const blindPair = (topic: string): string =>

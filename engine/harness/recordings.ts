@@ -8,14 +8,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
 export type RecordedSystem =
-  | "etcd"
-  | "etcd-faults"
-  | "etcdctl"
-  | "kubernetes"
-  | "postgres"
-  | "redis"
-  | "redisson"
-  | "zookeeper";
+  "etcd" | "etcd-faults" | "etcdctl" | "kubernetes" | "postgres" | "redis" | "redisson" | "zookeeper";
 
 /**
  * The releases whose recordings the tests must match. Other recorded releases can be replayed with `npm run conformance

@@ -6,14 +6,7 @@ import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 
 export type LabState =
-  | "not-started"
-  | "acquiring"
-  | "waiting"
-  | "working"
-  | "releasing"
-  | "done"
-  | "gave-up"
-  | "failed";
+  "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
 
 /** What a thread is blocked on, or null if it is about to run. `held` means that a `hold-back` command stopped it. */
 export type Waits = "answer" | "event" | "time" | "held" | null;

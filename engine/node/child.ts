@@ -2,7 +2,7 @@
 import type { ChildProcess } from "node:child_process";
 import { constants } from "node:os";
 import { clearTimeout, setTimeout } from "node:timers";
-import spawn from "cross-spawn";
+import { spawn } from "cross-spawn";
 import { withoutEndpointConflict } from "./etcdctl-env.ts";
 import type { ProcessTree } from "./process-tree.ts";
 import { SignalRelay, SIGNALS } from "./signals.ts";

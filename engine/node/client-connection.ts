@@ -95,7 +95,9 @@ export class ClientConnection {
   call(method: AnyMethod, { token, hasLeader }: GrpcMetadata, request: Bytes | null, sink: ResponseSink): RpcCall {
     this.#count += 1;
     const of = { connection: this.#connection, call: this.#count };
-    const submit = (input: OutsideInput): void => void (this.#calls.has(of.call) && this.#host.submit(input));
+    const submit = (input: OutsideInput): void => {
+      if (this.#calls.has(of.call)) this.#host.submit(input);
+    };
     this.#calls.set(of.call, { sink, taken: 0 });
     submit({ do: "call", ...of, method, token: token?.slice(0, TOKEN_LENGTH_MAX) ?? null, hasLeader, bytes: request });
     return {

@@ -41,7 +41,9 @@ function client(name: string, etcd: Etcd) {
 
 async function cluster(options: EtcdOptions = {}): Promise<Etcd> {
   const etcd = await startEtcd(options);
-  onTestFinished(async () => void (await etcd.stop()));
+  onTestFinished(async () => {
+    await etcd.stop();
+  });
   return etcd;
 }
 
@@ -148,7 +150,9 @@ describe.skipIf(process.platform === "win32")("a real client", () => {
   ])("is not signalled, and the fault not reported as injected: %s", async (reason, tree) => {
     const line = "whenever alice calls Put, kill the caller";
     const etcd = await HeadlessCluster.start(checkOptions({}), readFaults(line, SPEC.config), tree);
-    onTestFinished(async () => void (await etcd.stop()));
+    onTestFinished(async () => {
+      await etcd.stop();
+    });
     const alice = client("alice", etcd);
     for (const _ of [1, 2]) expect(await alice.post("kv/put", KEY)).toMatchObject({ status: 200 });
     await expect(etcd.inject("pause client alice")).rejects.toThrow(reason);

@@ -72,7 +72,9 @@ export class Ports {
   }
 
   #accept(socket: Socket, member: ProcessId): void {
-    const end = (of: Socket | undefined): void => void (of && this.#unidentified.delete(of.destroy()));
+    const end = (of: Socket | undefined): void => {
+      if (of) this.#unidentified.delete(of.destroy());
+    };
     if (this.#unidentified.add(socket).size > UNIDENTIFIED_MAX) end(this.#unidentified.values().next().value);
     for (const event of ["error", "close", "timeout"]) socket.on(event, () => end(socket));
     let first = Buffer.alloc(0);

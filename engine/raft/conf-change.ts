@@ -104,7 +104,7 @@ function encodeV2(change: ConfChange): Uint8Array {
 
 function decodeV1(data: Uint8Array): ConfChange {
   let operation: ConfOperation = "add-voter";
-  let id: NodeId | null = null;
+  let id = null as NodeId | null;
   let context: Uint8Array = NO_DATA;
   readFields(data, (field, value) => {
     if (field === 2) operation = pick(OPERATIONS, value);
@@ -129,7 +129,7 @@ function decodeV2(data: Uint8Array): ConfChange {
 
 function decodeStep(data: Uint8Array): ConfStep {
   let operation: ConfOperation = "add-voter";
-  let id: NodeId | null = null;
+  let id = null as NodeId | null;
   readFields(data, (field, value) => {
     if (field === 1) operation = pick(OPERATIONS, value);
     if (field === 2) id = idOf(value);

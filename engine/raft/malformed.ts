@@ -15,6 +15,7 @@ export function whyMalformed(id: NodeId, message: Message): string | null {
   if (message.to !== id) return `addressed to ${message.to}`;
   if (!isCounter(message.term)) return `term ${message.term}`;
   if (message.from === message.to && isFromLeader(message)) return "a leader's message to itself";
+  const { type } = message;
   switch (message.type) {
     case "AppendEntries":
       return whyBadAppend(message);
@@ -44,7 +45,7 @@ export function whyMalformed(id: NodeId, message: Message): string | null {
     case "ReadIndexReply":
       return isCounter(message.index) ? null : `index ${message.index}`;
     default:
-      return `unknown type ${(message as { readonly type: string }).type}`;
+      return `unknown type ${type}`;
   }
 }
 

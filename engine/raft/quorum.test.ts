@@ -4,8 +4,8 @@ import { committedIndex, jointCommittedIndex, voteResult } from "./quorum.ts";
 import { N1, N2, N3 } from "./testing.ts";
 
 describe("a majority", () => {
-  it("§5.3: holds the committed index, and no majority holds a larger one", () => {
-    fc.assert(
+  it("§5.3: holds the committed index, and no majority holds a larger one", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 9 }), (matches) => {
         const index = committedIndex(matches.map((match) => ({ match })));
         const holding = (at: number): number => matches.filter((match) => match >= at).length;

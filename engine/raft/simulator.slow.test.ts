@@ -31,10 +31,10 @@ const options: fc.Arbitrary<TestClusterOptions> = fc.record({
 });
 
 describe("random clusters", () => {
-  it("Figure 3: the safety properties hold under crashes and message loss", () => {
+  it("Figure 3: the safety properties hold under crashes and message loss", async () => {
     let applied = 0;
     let terms = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(options, operations, (sim, steps) => {
         const end = new TestCluster(sim).run(steps);
         applied += end.appliedCount;
@@ -57,8 +57,8 @@ describe("random clusters", () => {
     expect(sim.appliedCount).toBe(1);
   });
 
-  it("tick(n) equals n single ticks, in every role and state", () => {
-    fc.assert(
+  it("tick(n) equals n single ticks, in every role and state", async () => {
+    await fc.assert(
       fc.property(options, operations, (sim, steps) => {
         const coalesced = new TestCluster(sim).run(steps);
         const single = new TestCluster({ ...sim, singleTicks: true }).run(steps);
@@ -69,8 +69,8 @@ describe("random clusters", () => {
     );
   });
 
-  it("a peer restored from a checkpoint behaves identically", () => {
-    fc.assert(
+  it("a peer restored from a checkpoint behaves identically", async () => {
+    await fc.assert(
       fc.property(options, operations, fc.integer({ min: 1, max: 9 }), (sim, steps, restoreEvery) => {
         const straight = new TestCluster(sim).run(steps);
         const restored = new TestCluster({ ...sim, restoreEvery }).run(steps);

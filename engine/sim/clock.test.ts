@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ProcessClock } from "./clock.ts";
 
@@ -15,12 +15,12 @@ it("a jump moves only the wall clock", () => {
   expect(clock.stamp(10)).toEqual({ mono: 10, wall: 3, awake: 10 });
 });
 
-it("never goes back when its drift changes, and finds the first instant of any awake time", () => {
+it("never goes back when its drift changes, and finds the first instant of any awake time", async () => {
   const drift = fc.record({
     after: fc.integer({ min: 0, max: 5_000_000 }),
     ppm: fc.integer({ min: -500_000, max: 500_000 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(drift, { maxLength: 6 }), fc.integer({ min: 0, max: 10_000_000 }), (drifts, ahead) => {
       const clock = ProcessClock.started(0, 0);
       let at = 0;

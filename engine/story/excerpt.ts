@@ -48,7 +48,7 @@ export function replayOf(
     recorder.add(event, state);
   };
   const grain = sampleIntervalOf({ from, to });
-  for (let at = from; ; ) {
+  for (let at = from; ;) {
     while (live.replayOne(commands, { n: NO_LIMIT, at: origin + at, commands: NO_LIMIT }));
     live.fold.settle(origin + at, live.sim.n, live.checks.violation);
     recorder.sample(live.fold.sample(), state);

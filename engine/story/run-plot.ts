@@ -57,7 +57,7 @@ export function runPlot(
     { listener: recorder?.listener },
   );
   if (recorder !== undefined)
-    for (let at = startsAt + from; at <= startsAt + end; ) {
+    for (let at = startsAt + from; at <= startsAt + end;) {
       simulation.runUntil(at);
       const wanted = recorder.afterInstant(at, simulation) ?? NEVER;
       at = Math.min(simulation.nextAt, wanted);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ByteSequence, flatten } from "../base/spliced-bytes.ts";
 import type { LogEntry, NodeId } from "../raft/types.ts";
@@ -74,14 +74,14 @@ describe("recovery", () => {
     }
   });
 
-  it("rejects a flipped bit anywhere before the last record, and never returns it as data", () => {
+  it("rejects a flipped bit anywhere before the last record, and never returns it as data", async () => {
     const disk = new Bytes();
     const wal = new Wal(N1, disk);
     write(wal, { entries: [entry(1), entry(2)] });
     const [{ name, bytes }] = disk.read() as [WalFile];
     write(wal, { entries: [entry(3)] });
     const whole = disk.files.get(name) as Uint8Array;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: bytes.length - 1 }), fc.integer({ min: 0, max: 7 }), (at, bit) => {
         const bad = new Bytes();
         const damaged = whole.slice();

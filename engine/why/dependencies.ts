@@ -85,7 +85,7 @@ export async function dependenciesOf(faults: readonly number[], happensWithout: 
   for (const fault of faults) if ((await replay([fault])) === false) needed.push(fault);
   const others = faults.filter((fault) => !needed.includes(fault));
   const redundant = new Set<number>();
-  for (let size = -1; size < redundant.size && (await replay(others)) === false; ) {
+  for (let size = -1; size < redundant.size && (await replay(others)) === false;) {
     size = redundant.size;
     // Try to omit the faults already found first, so that the remaining set contains new ones if possible.
     const order = [...redundant, ...others.filter((fault) => !redundant.has(fault))];

@@ -12,10 +12,10 @@ import { run } from "./process.mjs";
 
 afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
 
-it("supports exactly the Node versions that Vite does", () => {
-  expect(readJson(ROOT, "package.json").engines).toEqual(readJson(ROOT, "node_modules/vite/package.json").engines);
-  for (const version of ["20.19.0", "22.12.0", "24.0.0"]) expect(() => checkNode(version)).not.toThrow();
-  for (const version of ["18.20.8", "20.18.3", "21.7.3", "22.11.0"])
+it("supports exactly the Node versions that package.json names", () => {
+  expect(readJson(ROOT, "package.json").engines).toEqual({ node: ">=26" });
+  for (const version of ["26.0.0", "27.1.0"]) expect(() => checkNode(version)).not.toThrow();
+  for (const version of ["8.17.0", "20.19.0", "24.16.0", "25.9.0"])
     expect(() => checkNode(version)).toThrow(`Node ${version} is not supported. Install`);
 });
 

@@ -1,7 +1,7 @@
 /** Runs other programs. cross-spawn finds and quotes Windows' .cmd files; everything else starts without a shell. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import spawn from "cross-spawn";
+import { spawn } from "cross-spawn";
 import { ROOT } from "./files.mjs";
 import { V8_FLAGS } from "./v8-flags.mjs";
 

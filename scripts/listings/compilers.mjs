@@ -20,7 +20,7 @@ import { run, runPackage, TOOLS, which } from "../lib/process.mjs";
  * @property {(source: string) => string} plant makes a mistake that it must find
  */
 
-const CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+const CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 const kept = (/** @type {string} */ cwd) => /** @type {const} */ ({ cwd, output: "keep" });
 
 /** @type {readonly Compiler[]} */
@@ -28,8 +28,7 @@ export const COMPILERS = [
   {
     name: "Go",
     language: "go",
-    // From 1.21 on, Go fetches the release that go.mod asks for.
-    missing: async () => ((await versionOf("go", "version", /go1\.(\d+)/)) >= 21 ? null : "Go 1.21 or later"),
+    missing: async () => ((await versionOf("go", "version", /go1\.(\d+)/)) >= 27 ? null : "Go 1.27 or later"),
     pins: ["go.mod", "go.sum"],
     compile: (cwd) => run("go", ["build", "-trimpath", "./..."], kept(cwd)),
     declareCounter: (source) =>
@@ -40,7 +39,7 @@ export const COMPILERS = [
     name: "Java",
     language: "java",
     missing: async () =>
-      (await versionOf("javac", "-version", /javac (\d+)/)) >= 17 ? unlessOnPath("mvn") : "JDK 17 or later",
+      (await versionOf("javac", "-version", /javac (\d+)/)) >= 25 ? unlessOnPath("mvn") : "JDK 25 or later",
     pins: ["pom.xml"],
     fetch: (cwd) => run("mvn", ["-B", "-q", CLASSPATH, "-Dmdep.outputFile=classpath"], kept(cwd)),
     compile: javac,
@@ -82,7 +81,7 @@ function javac(cwd, files) {
   for (const [i, file] of files.entries())
     writeFileSync(join(cwd, file), `package listing${i}; ${readFileSync(join(cwd, file), "utf8")}`);
   const env = { CLASSPATH: readFileSync(join(cwd, "../classpath"), "utf8") };
-  const options = ["--release", "17", "-encoding", "UTF-8", "-proc:none", "-Xmaxerrs", "10000"];
+  const options = ["--release", "25", "-proc:none", "-Xmaxerrs", "10000"];
   return run("javac", [...options, "-Xlint:deprecation", "-Werror", ...files], { ...kept(cwd), env });
 }
 

@@ -1,4 +1,4 @@
 /** Gives every property test a fixed seed, so that a commit always passes or always fails. `PROPERTY_SEED` picks another. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 fc.configureGlobal({ seed: Number(process.env["PROPERTY_SEED"] ?? 1) });

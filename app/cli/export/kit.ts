@@ -118,7 +118,7 @@ function freeName(
   let name = `${basename(given).replace(/(?:\.lockstep)?\.json$/i, "")}.lockstep.json`;
   // A link must not replace the file of an earlier link, which a page may still embed.
   if (kind === "link")
-    for (let n = 1; !isUnused((name = `story-${n}.lockstep.json`)) || !isFree(digestAt(join(folder, name))); ) n += 1;
+    for (let n = 1; !isUnused((name = `story-${n}.lockstep.json`)) || !isFree(digestAt(join(folder, name)));) n += 1;
   if (!isUnused(name)) throw new Error(`${given} and another source would both become ${name}. Rename one of them.`);
   return name;
 }

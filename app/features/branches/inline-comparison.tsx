@@ -23,7 +23,9 @@ export default function InlineComparison({ branch }: { readonly branch: number }
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = section.current;
-    const onKey = ({ key }: KeyboardEvent): void => void (key === "Escape" && playback.compare(undefined));
+    const onKey = ({ key }: KeyboardEvent): void => {
+      if (key === "Escape") playback.compare(undefined);
+    };
     element?.focus();
     element?.addEventListener("keydown", onKey);
     return () => element?.removeEventListener("keydown", onKey);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CONSOLE_TEXT_MAX } from "../../../engine/index.ts";
 import type { RunView } from "../../playback/playback.ts";
@@ -65,11 +65,11 @@ describe("a host's command", () => {
     });
   });
 
-  it("is rejected for any other input, including cyclic and huge values", () => {
+  it("is rejected for any other input, including cyclic and huge values", async () => {
     const circle: Record<string, unknown> = { type: "cut" };
     circle["links"] = [circle];
     const examples: [unknown][] = [[circle], [Object.assign([], { length: 2 ** 31 })]];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (command) => {
         expect(() => readCommand(command, VIEW)).toThrow(RequestError);
       }),

@@ -9,7 +9,9 @@ import { isInView } from "./in-view.ts";
 export function Printable({ children }: { readonly children: ReactNode }) {
   const [prints, setPrints] = useState(0);
   useEffect(() => {
-    const remount = (): void => void (isInView() || flushSync(() => setPrints((count) => count + 1)));
+    const remount = (): void => {
+      if (!isInView()) flushSync(() => setPrints((count) => count + 1));
+    };
     addEventListener("beforeprint", remount);
     return () => removeEventListener("beforeprint", remount);
   }, []);

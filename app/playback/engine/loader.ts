@@ -18,7 +18,9 @@ export function cacheEngines(connect: Connect): Connect {
   return async (name) => {
     const starting = cache.get(name) ?? connect(name);
     cache.set(name, starting);
-    const forget = (): void => void (cache.get(name) === starting && cache.delete(name));
+    const forget = (): void => {
+      if (cache.get(name) === starting) cache.delete(name);
+    };
     try {
       const engine = await starting;
       return {

@@ -165,7 +165,7 @@ async function loadInSteps(player: PlayerInternals, key: RunId, goal: Goal): Pro
     );
   };
   let loadedAt = 0;
-  for (let stepping = step(); ; ) {
+  for (let stepping = step(); ;) {
     const hash = await stepping;
     if (connection.key !== key) return null;
     if (hash instanceof Error) return hash;

@@ -55,8 +55,8 @@ describe("a link in surrounding text", () => {
       expect(readFragment(`#${LINK.slice(0, at)}${mark}${LINK.slice(at)}`)).toStrictEqual(WHOLE);
   });
 
-  it("ignores any text that follows the link", () => {
-    fc.assert(
+  it("ignores any text that follows the link", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 30 }), (behind) => {
         expect(readFragment(`#${LINK}${behind}`)).toStrictEqual(WHOLE);
       }),
@@ -107,9 +107,9 @@ describe("an incomplete link", () => {
 });
 
 describe("inflate", () => {
-  it("decompresses zlib output of every level, and reports where the stream ends", () => {
+  it("decompresses zlib output of every level, and reports where the stream ends", async () => {
     const text = fc.oneof(fc.string({ unit: "binary", maxLength: 2_000 }), fc.constantFrom("a".repeat(70_000), BODY));
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 4 }), (given, level, strategy) => {
         const bytes = Buffer.from(given);
         const packed = deflateRawSync(bytes, { level, strategy });
@@ -119,8 +119,8 @@ describe("inflate", () => {
     );
   });
 
-  it("handles arbitrary bytes, and never returns more than the limit", () => {
-    fc.assert(
+  it("handles arbitrary bytes, and never returns more than the limit", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(inflate(bytes, 1_000).bytes.length).toBeLessThanOrEqual(1_000);
       }),

@@ -120,7 +120,7 @@ const config: fc.Arbitrary<RunConfig> = fc.record({
 describe("a link", () => {
   it("decodes to the run that it was encoded from", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.record({
           spec: fc.record({ seed: fc.maxSafeNat(), config }),
           commands,
@@ -181,8 +181,8 @@ describe("a link from a newer release", () => {
 });
 
 describe("a hostile link", () => {
-  it("arbitrary text returns a problem and never throws", () => {
-    fc.assert(
+  it("arbitrary text returns a problem and never throws", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         expect(decodeLink(text).ok).toBe(false);
         expect(decodeLink(`#s=1.${text}`).ok).toBe(false);
@@ -190,8 +190,8 @@ describe("a hostile link", () => {
     );
   });
 
-  it("arbitrary JSON returns a problem and never throws", () => {
-    fc.assert(
+  it("arbitrary JSON returns a problem and never throws", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (body) => {
         expect(decodeLink(forge(body))).toMatchObject({ ok: false, problem: { why: "not-valid" } });
       }),

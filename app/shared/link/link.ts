@@ -25,8 +25,7 @@ import { FORM, PACKED_BYTES_MAX, toBase64Url, UNPACKED_BYTES_MAX, unpackFragment
 import { bodySchema, inSequence, type SharedView } from "./link-body.ts";
 
 export type LinkResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: LinkProblem };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: LinkProblem };
 
 export interface SharedRun extends Branches {
   readonly spec: RunSpec;

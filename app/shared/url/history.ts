@@ -61,7 +61,9 @@ export function pushView(close: () => void, reopen: () => void): () => void {
   if (window.top !== window) return () => undefined;
   const isReopened = closedViews.delete(currentEntry().depth ?? 0);
   const depth = isReopened ? (currentEntry().depth ?? 0) : pushDeeper();
-  const onMove = (): void => void ((currentEntry().depth ?? 0) < depth && close());
+  const onMove = (): void => {
+    if ((currentEntry().depth ?? 0) < depth) close();
+  };
   addEventListener("popstate", onMove);
   addEventListener("popstate", reopenView);
   return () => {

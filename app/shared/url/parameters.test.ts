@@ -66,8 +66,8 @@ it.each([
   expect(problems).toStrictEqual([{ kind: "parameter", name, value }]);
 });
 
-it("never throws for any URL, and quotes at most 40 characters in a problem", () => {
-  fc.assert(
+it("never throws for any URL, and quotes at most 40 characters in a problem", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       for (const name of ["members", "speed", "lang"])
         for (const problem of read(`?${name}=${text}`).problems)

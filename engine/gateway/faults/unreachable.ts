@@ -47,7 +47,7 @@ export function unreachableFaults(
     );
   };
   // A fault may depend on one further down, so this repeats until nothing is added.
-  for (let size = -1; size < reachable.size; ) {
+  for (let size = -1; size < reachable.size;) {
     size = reachable.size;
     for (const [index, fault] of faults.entries()) {
       if (reachable.has(fault) || reasonOf(fault, index) !== null) continue;

@@ -23,10 +23,7 @@ export interface Packaged {
 
 /** Where a function here gives undefined instead, the file that would tell is absent. */
 export type Origin =
-  | Written
-  | Packaged
-  | { readonly kind: "module"; readonly file: ProjectFile }
-  | { readonly kind: "unclear" };
+  Written | Packaged | { readonly kind: "module"; readonly file: ProjectFile } | { readonly kind: "unclear" };
 
 const UNCLEAR: Origin = { kind: "unclear" };
 /** Definitions can refer to each other in a cycle. */

@@ -62,7 +62,7 @@ class CoreCluster {
   }
 
   #settle(): void {
-    for (let busy = true; busy; ) {
+    for (let busy = true; busy;) {
       busy = false;
       for (const member of this.#members) {
         const { peer, inbox } = member;

@@ -18,7 +18,7 @@ export async function movingFrames({ site, newPage }: BrowserFixture): Promise<M
 async function countFrames(forMs: number): Promise<{ shown: number; moved: number }> {
   const counts = { shown: 0, moved: 0 };
   let before = new Map<Element, string>();
-  for (const end = performance.now() + forMs; performance.now() < end; ) {
+  for (const end = performance.now() + forMs; performance.now() < end;) {
     await new Promise(requestAnimationFrame);
     const now = new Map<Element, string>();
     let hasStayed = false;

@@ -325,7 +325,7 @@ async function memory(fixture: BrowserFixture, log: Log, spanS: number): Promise
   const { held, live } = await rendererMemory(browser);
   const peaks: number[] = [];
   const watch = async (forS: number): Promise<void> => {
-    for (const until = performance.now() + forS * 1_000; performance.now() < until; ) {
+    for (const until = performance.now() + forS * 1_000; performance.now() < until;) {
       await page.waitForTimeout(1_000);
       peaks.push(held());
     }

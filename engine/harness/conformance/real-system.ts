@@ -1,7 +1,7 @@
 /** Finds a real server: the installed one, or else one that is downloaded once into the user's cache. */
 import { homedir } from "node:os";
 import { join } from "node:path";
-import spawn from "cross-spawn";
+import { spawnSync } from "cross-spawn";
 import { UsageError } from "../../node/usage.ts";
 
 export interface Installed {
@@ -81,10 +81,10 @@ function cachedOrFetched(system: RealSystem, release: string): Installed | strin
  * @returns the error, or null on success
  */
 export function fetchWith(tools: readonly string[], args: readonly string[]): string | null {
-  const tool = tools.find((one) => spawn.sync(one, ["--version"]).status === 0);
+  const tool = tools.find((one) => spawnSync(one, ["--version"]).status === 0);
   if (tool === undefined) return `fetching it needs ${tools.join(" or ")}`;
   process.stderr.write(`downloading it into the cache: ${tool} ${args.join(" ")}\n`);
-  return spawn.sync(tool, args, { stdio: "ignore", timeout: FETCH_WITHIN_MS }).status === 0
+  return spawnSync(tool, args, { stdio: "ignore", timeout: FETCH_WITHIN_MS }).status === 0
     ? null
     : `${tool} could not fetch it`;
 }

@@ -93,7 +93,7 @@ export async function bundleMutants(
       outDir: folder,
       emptyOutDir: false,
       minify: false,
-      target: "node20",
+      target: "node26",
       rollupOptions: { output: { entryFileNames: `${trial}.mjs`, format: "es", codeSplitting: false } },
     },
   });

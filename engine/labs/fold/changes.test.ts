@@ -15,9 +15,9 @@ it.each([
   expect(historyChange(before.split(""), after.split(""))).toEqual(change);
 });
 
-it("gives the reducer the later list, for any two lists", () => {
+it("gives the reducer the later list, for any two lists", async () => {
   const lists = fc.array(fc.nat(4));
-  fc.assert(
+  await fc.assert(
     fc.property(lists, lists, (before, after) => {
       const change = { fields: {}, histories: { held: historyChange(before, after) } };
       expect(applyPart({ held: before }, change, false).held).toEqual(after);

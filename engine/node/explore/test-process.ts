@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
-import spawn from "cross-spawn";
+import { spawn } from "cross-spawn";
 import { exitOf } from "../child.ts";
 import { withoutEndpointConflict } from "../etcdctl-env.ts";
 import type { ProcessTree } from "../process-tree.ts";

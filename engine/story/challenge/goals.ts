@@ -28,7 +28,7 @@ export function heldFor({ when }: Goal, replay: Replay, at: Micros): Micros {
 }
 
 function reachedAt(goal: Goal, replay: Replay, since: Micros): Micros | null {
-  for (let from = firstAt(goal.when, replay, since); from !== null; ) {
+  for (let from = firstAt(goal.when, replay, since); from !== null;) {
     const to = from + inMicros(goal.for ?? 0);
     const brokenAt = violatedAt([always(goal.when)], replay, { from, to });
     if (brokenAt === null) return to;

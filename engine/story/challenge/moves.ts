@@ -76,16 +76,7 @@ export function actionsOf(challenge: BreakChallenge, moves: readonly Move[]): Re
 }
 
 export type Obstacle =
-  | "budget"
-  | "moves"
-  | "time"
-  | "down"
-  | "up"
-  | "paused"
-  | "not-paused"
-  | "busy"
-  | "isolated"
-  | "connected";
+  "budget" | "moves" | "time" | "down" | "up" | "paused" | "not-paused" | "busy" | "isolated" | "connected";
 
 /** Why the offer cannot be taken at this time, after these actions. */
 export function obstacleTo(

@@ -15,14 +15,7 @@ export interface QueueEntry extends Omit<QueuePlace, "client" | "watches" | "rem
 
 /** Why an identity is no longer in the queue. */
 export type LockLossReason =
-  | "deleted"
-  | "lease-ended"
-  | "expired"
-  | "overwritten"
-  | "forgotten"
-  | "released"
-  | "session-ended"
-  | "same-session";
+  "deleted" | "lease-ended" | "expired" | "overwritten" | "forgotten" | "released" | "session-ended" | "same-session";
 
 export interface Listed {
   readonly first: readonly string[];

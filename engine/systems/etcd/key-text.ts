@@ -5,7 +5,7 @@ import { type Bytes, runeLength, toText } from "./core/api/bytes.ts";
 export function textOf(bytes: Bytes): string {
   if (/^[\x20-\x7e]*$/.test(bytes)) return bytes;
   let text = "";
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = runeLength(bytes, at);
     const code = bytes.charCodeAt(at);
     if (length === 0 || code < 0x20 || code === 0x7f) {

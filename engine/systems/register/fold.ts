@@ -54,7 +54,8 @@ export class RegisterFold extends StackFold<RegisterView> {
         return this.#onSend({ at, from: process, sent: event });
       case "request-received": {
         const chain = this.#chainOfCall(event.client, event.request);
-        return void (chain && this.chains.amend(chain, { request: event.key }));
+        if (chain) this.chains.amend(chain, { request: event.key });
+        return;
       }
       case "read-index-asked":
       case "read-index-waits":

@@ -86,6 +86,9 @@ export function installBrowser(query, sheets, first) {
     HTMLIFrameElement,
     Text,
     location: new URL(ORIGIN + query),
+    // A still shows a first visit. Node has these too, and warns when its `localStorage` is read.
+    localStorage: undefined,
+    sessionStorage: undefined,
     history: { state: null, replaceState: ignore },
     navigator: { languages: [], userAgent: "" },
     setTimeout: ignore,

@@ -1,6 +1,6 @@
 /** Input that tends to make a parser slow: a few pieces of its own syntax, repeated until the text has a given size. */
 import { deflateRawSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DEFAULT_CONFIG } from "../../../engine/scenario/config.ts";
 import type { Parsers } from "./parsers.ts";
 

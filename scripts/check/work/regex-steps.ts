@@ -68,7 +68,7 @@ function repeated(body: Program, { min, max, greedy }: AST.Quantifier): Program 
 function matchesAt(program: Program, text: string, start: number, charge: (steps: number) => void): boolean {
   /** Pairs of an instruction and a position, to try after a failure. */
   const choices: number[] = [];
-  for (let next = 0, at = start; ; ) {
+  for (let next = 0, at = start; ;) {
     const instruction = program[next];
     if (instruction === undefined) return true;
     charge(1);

@@ -1,5 +1,5 @@
 /** No input makes a parser's work grow faster than the input. docs/internals/fuzzing.md describes the method. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bundle } from "../../vite/bundle.mjs";
 import { type Recipe, recipesOf, SYNTAXES, type Syntax, textOf } from "./inputs.ts";
@@ -35,7 +35,7 @@ describe.each(Object.entries<Syntax>(SYNTAXES))("the work for %s", (name, syntax
   const excess = (recipe: Recipe) => excessOf(parsers, (text) => parsers.value[parser](encode(text)), recipe);
 
   it("is linear in random repetitive input", { timeout: 3_600_000 }, async () => {
-    const isLinear = fc.asyncProperty(recipesOf(syntax), async (recipe) => {
+    const isLinear = fc.property(recipesOf(syntax), async (recipe) => {
       expect(await excess(recipe)).toBeNull();
     });
     await fc.assert(isLinear, { numRuns: RUNS });

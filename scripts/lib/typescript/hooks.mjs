@@ -8,13 +8,13 @@ import { transformSync } from "rolldown/utils";
 
 const TYPESCRIPT = /\.tsx?$/;
 
-/** @type {import("node:module").ResolveHook} */
+/** @type {import("node:module").ResolveHookSync} */
 export function resolve(specifier, context, next) {
   if (!specifier.startsWith(".") || !TYPESCRIPT.test(specifier)) return next(specifier, context);
   return { url: new URL(specifier, context.parentURL).href, format: "module", shortCircuit: true };
 }
 
-/** @type {import("node:module").LoadHook} */
+/** @type {import("node:module").LoadHookSync} */
 export function load(url, context, next) {
   if (!TYPESCRIPT.test(url)) return next(url, context);
   const path = fileURLToPath(url);

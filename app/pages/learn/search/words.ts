@@ -90,7 +90,7 @@ export function wordsOf(tokens: readonly string[], splitChinese = chineseWordsOf
     if (run !== "") words.push(...splitChinese(run));
     run = "";
   };
-  for (let i = 0; i < tokens.length; ) {
+  for (let i = 0; i < tokens.length;) {
     const token = tokens[i] ?? "";
     const phrase = longestPhraseIn(stems.slice(i, i + (REACH.get(stems[i]) ?? 0)));
     const text = tokens.slice(i, i + (phrase?.length ?? 1)).join(HAN.test(token) ? "" : " ");

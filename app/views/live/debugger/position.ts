@@ -19,16 +19,7 @@ export interface DebuggerView {
 }
 
 export type Status =
-  | "not-started"
-  | "ready"
-  | "breakpoint"
-  | "answer"
-  | "event"
-  | "time"
-  | "paused"
-  | "crashed"
-  | "failed"
-  | "finished";
+  "not-started" | "ready" | "breakpoint" | "answer" | "event" | "time" | "paused" | "crashed" | "failed" | "finished";
 
 export interface Position {
   readonly status: Status;

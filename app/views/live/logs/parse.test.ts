@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { LOGS_MESSAGES } from "./messages.ts";
 import { formatLogs, parseLogs } from "./parse.ts";
@@ -141,10 +141,10 @@ it.each([
   expect(LOGS_MESSAGES.en.problem(parseLogs(text) as LogsProblem)).toContain(reason);
 });
 
-it("every number after a label becomes an entry, whatever separates them", () => {
+it("every number after a label becomes an entry, whatever separates them", async () => {
   const separator = fc.constantFrom(" ", ",", ";", "\t", ", ", "，", "、", "；", "  ");
   const log = fc.array(fc.integer({ min: 1, max: 1_000 }), { maxLength: 100 }).map((all) => all.sort((a, b) => a - b));
-  fc.assert(
+  await fc.assert(
     fc.property(log, separator, (terms, between) => {
       expect(parseLogs(["(a)", ...terms].join(between))).toEqual({ logs: [terms], labels: ["(a)"], notes: [] });
     }),

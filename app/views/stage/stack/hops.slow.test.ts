@@ -165,7 +165,7 @@ function hasHappened(step: StepName, { legs, entry }: Chain, trace: TraceEvent[]
         ({ body, message }) =>
           delivered.has(message) &&
           (body as Message | null)?.type === "AppendEntries" &&
-          (body as { entries: [] }).entries.some((one) => entryId(one) === entry!.id),
+          (body as { entries: Parameters<typeof entryId>[0][] }).entries.some((one) => entryId(one) === entry!.id),
       );
     case "commits":
     case "leads":
@@ -210,12 +210,12 @@ it.each(Object.keys(RUNS))(
       const random = randomFrom(seed + 100 * name.length);
       const run = new Run({ ...RUNS[name]!, seed }, [], 300, ALL_SYSTEMS);
       const trace: TraceEvent[] = [];
-      run.listener = (one) =>
-        void (
-          /^(sent|released|entries-shown|etcd-applied|commit-advanced|delivered|buffered)$/.test(one.event.type) &&
-          Object(Object(one.event).body).context !== null &&
-          trace.push({ ...one })
+      run.listener = (one) => {
+        const isKept = /^(sent|released|entries-shown|etcd-applied|commit-advanced|delivered|buffered)$/.test(
+          one.event.type,
         );
+        if (isKept && Object(Object(one.event).body).context !== null) trace.push({ ...one });
+      };
       await run.advance(5 * SECOND);
       // A lab ignores these in its configuration.
       if (name === "rough") {

@@ -2,7 +2,6 @@
 import { EventEmitter, on, once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from "node:http2";
-import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { WebSocket } from "ws";
 import { toArray } from "../../../systems/etcd/core/api/bytes.ts";
@@ -90,7 +89,7 @@ export class MemberClient {
   /** Sends a GET if there is no body, and otherwise a POST. */
   async http(path: string, body: string | null, headers: Headers = {}): Promise<IncomingMessage> {
     const method = body === null ? "GET" : "POST";
-    const createConnection = (): Socket => this.#connect() as Socket;
+    const createConnection = (): Duplex => this.#connect();
     const sent = request({ path, method, headers, createConnection }).on("error", () => undefined);
     const [response] = await once(sent.end(body ?? undefined), "response").catch(() => {
       throw new CallFailed(CONNECTION_LOST);
@@ -99,7 +98,7 @@ export class MemberClient {
   }
 
   webSocket(path: string, protocols: readonly string[] = [], headers: Headers = {}): WebSocket {
-    const options = { createConnection: () => this.#connect() as Socket, perMessageDeflate: false, headers };
+    const options = { createConnection: () => this.#connect(), perMessageDeflate: false, headers };
     return new WebSocket(`ws://localhost${path}`, [...protocols], options).on("error", () => undefined);
   }
 

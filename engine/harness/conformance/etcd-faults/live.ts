@@ -82,7 +82,7 @@ function withKnownRaces(fresh: MatrixRecording, file: string): MatrixRecording {
 
 async function observeRuns(etcd: InstalledEtcd, condition: MatrixCondition, count: number): Promise<Outcomes[]> {
   const runs: Outcomes[] = [];
-  for (let failures = 0; runs.length < count; ) {
+  for (let failures = 0; runs.length < count;) {
     try {
       runs.push(await observeReal(etcd, condition));
     } catch (error) {

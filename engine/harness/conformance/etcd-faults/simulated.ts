@@ -97,7 +97,7 @@ class SimulatedCluster implements MatrixCluster, ProtocolClock {
     const state = { isDone: false };
     const finish = (): boolean => (state.isDone = true);
     void work.then(finish, finish);
-    for (let stepMs = STEP_MS_MIN; !state.isDone; ) {
+    for (let stepMs = STEP_MS_MIN; !state.isDone;) {
       if (this.#nowMs > LIMIT_MS) throw new Error(`the condition has not ended after ${LIMIT_MS} ms of simulated time`);
       const before = this.#activity;
       this.#nowMs = Math.min(this.#nowMs + stepMs, this.#timers.peek()?.atMs ?? Number.POSITIVE_INFINITY);
@@ -115,7 +115,7 @@ class SimulatedCluster implements MatrixCluster, ProtocolClock {
   }
 
   async #drain(): Promise<void> {
-    for (let idle = 0; idle < IDLE_TURNS; ) {
+    for (let idle = 0; idle < IDLE_TURNS;) {
       const before = this.#activity;
       await setImmediate();
       idle = this.#activity === before ? idle + 1 : 0;

@@ -5,7 +5,7 @@
  */
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import spawn from "cross-spawn";
+import { spawnSync } from "cross-spawn";
 import type { ListingLanguage } from "../../../labs/listings/listings.ts";
 
 export interface ListingHost {
@@ -25,7 +25,7 @@ function write(folder: string, path: string, text: string): void {
 }
 
 const run = (cwd: string, tool: string, ...args: string[]): void => {
-  const { status, stdout, stderr } = spawn.sync(tool, args, { cwd, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(tool, args, { cwd, encoding: "utf8" });
   if (status !== 0) throw new Error(`${tool} failed:\n${stdout}${stderr}`);
 };
 
@@ -133,7 +133,7 @@ export const HOSTS: readonly ListingHost[] = [
         "mvn",
         "-B",
         "-q",
-        "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
         `-Dartifact=${JDBC}`,
         "-DoutputDirectory=.",
       );

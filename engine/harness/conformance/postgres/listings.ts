@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import crossSpawn from "cross-spawn";
+import { spawnSync } from "cross-spawn";
 import { DECLARED, type DeclaredProgram } from "../../../labs/catalog.ts";
 import { who } from "../../../labs/stories/parts.ts";
 import { sqlCase, sqlLab } from "../../../labs/stories/postgres.ts";
@@ -34,7 +34,7 @@ export async function runListings(cluster: RealPostgresCluster, server: Installe
   const verdicts: boolean[] = [];
   const pooled = pgbouncerRelease() === undefined ? [] : POOLED;
   for (const host of HOSTS) {
-    if (crossSpawn.sync(host.needs, ["--version"]).error) {
+    if (spawnSync(host.needs, ["--version"]).error) {
       process.stdout.write(`skipped: ${host.language} needs ${host.needs}\n`);
       continue;
     }

@@ -82,7 +82,8 @@ export class SimulatedPostgres {
     this.#heard = {};
     const activity = present(resultIn(present(observed?.at(-1), "the observer's answer")), "its rows");
     // Restoring a checkpoint after each step also tests checkpoints, during every kind of wait.
-    const server = this.#host.get(this.#primary) as PostgresServer;
+    const server = this.#host.get(this.#primary);
+    if (!(server instanceof PostgresServer)) throw new Error(`${this.#primary} is not a server`);
     const saved = structuredClone(server.checkpoint());
     server.restore(saved);
     const queued = saved.changing.clients.filter((client) => client.queued !== null);

@@ -59,7 +59,7 @@ export class PostgresConnection {
   private constructor(port: number) {
     this.port = port;
     this.#socket = connect({ port, host: "127.0.0.1", noDelay: true, timeout: SILENCE_MS });
-    this.#socket.on("data", (bytes) => this.#read(bytes));
+    this.#socket.on("data", (bytes: Buffer) => this.#read(bytes));
     this.#socket.on("timeout", () => this.close());
     // A `close` event follows every error.
     this.#socket.on("error", () => {});

@@ -533,8 +533,6 @@ function errorText(refusal: StepError): string {
       return "raft: cannot step as peer not found";
     case "malformed-message":
       throw new TranscriptError(`malformed message: ${JSON.stringify(refusal.why)}`);
-    default:
-      return refusal;
   }
 }
 

@@ -74,7 +74,7 @@ function formatCommand({ text, input }: ScriptCommand, answer: string): string {
 function shrink(oracle: RaftLibraryOracle, script: readonly ScriptCommand[]): readonly ScriptCommand[] {
   let rest = script;
   for (let size = Math.ceil(script.length / 2); size >= 1; size = Math.floor(size / 2))
-    for (let at = 0; at < rest.length; ) {
+    for (let at = 0; at < rest.length;) {
       const shorter = [...rest.slice(0, at), ...rest.slice(at + size)];
       if (isDeterministic(shorter) && differs(oracle, shorter)) rest = shorter;
       else at += 1;

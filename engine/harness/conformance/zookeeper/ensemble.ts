@@ -189,6 +189,8 @@ export class Ensemble {
 
   wire(client: string): ClientProcess {
     const id = `client ${client}` as ProcessId;
-    return this.#host.get(id) as ClientProcess;
+    const process = this.#host.get(id);
+    if (!(process instanceof ClientProcess)) throw new Error(`${id} is not a client`);
+    return process;
   }
 }

@@ -81,7 +81,7 @@ export class RealZkConnection {
   private constructor(socket: Socket) {
     this.#socket = socket;
     socket.setNoDelay(true);
-    socket.on("data", (data) => this.#read(data));
+    socket.on("data", (data: Buffer) => this.#read(data));
     socket.on("error", () => undefined);
     socket.on("close", () => {
       this.stall();

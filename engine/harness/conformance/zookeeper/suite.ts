@@ -132,7 +132,7 @@ class ConformanceRunner {
     const requests = [line];
     while (this.#lines[this.#lineIndex]?.op === "request") requests.push(this.#takeLine());
     const want: unknown[] = [];
-    for (let replies = 0; replies < requests.length; ) {
+    for (let replies = 0; replies < requests.length;) {
       if (this.#lineIndex >= this.#lines.length) throw new TraceError("a request has no reply in the trace");
       const { i: _i, op, client: _client, ...fields } = this.#takeLine();
       if (op === "event") want.push({ event: fields });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { checkTxn } from "../core/api/check.ts";
 import { type LeaseId, NO_LEASE } from "../core/api/ids.ts";
@@ -144,8 +144,8 @@ function ask(store: Mvcc, lessor: Lessor, { method, body }: StoreInput): StoreOu
   }
 }
 
-it("the model accepts the store's responses at their revision only, and rejects the same requests", () => {
-  fc.assert(
+it("the model accepts the store's responses at their revision only, and rejects the same requests", async () => {
+  await fc.assert(
     fc.property(fc.array(request, { maxLength: 30 }), (requests) => {
       const lessor = new Lessor(2);
       const store = new Mvcc(RULES, lessor);

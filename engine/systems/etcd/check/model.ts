@@ -25,13 +25,7 @@ import type { RequestOf, ResponseOf } from "../core/api/methods.ts";
 
 /** The methods that the model covers. */
 export type StoreMethod =
-  | "KV/Range"
-  | "KV/Put"
-  | "KV/DeleteRange"
-  | "KV/Txn"
-  | "KV/Compact"
-  | "Lease/LeaseGrant"
-  | "Lease/LeaseRevoke";
+  "KV/Range" | "KV/Put" | "KV/DeleteRange" | "KV/Txn" | "KV/Compact" | "Lease/LeaseGrant" | "Lease/LeaseRevoke";
 
 export type StoreInput = {
   readonly [M in StoreMethod]: { readonly method: M; readonly body: RequestOf<M> };

@@ -1,5 +1,5 @@
 /** The store against the model: random programs, each answer judged, and each watch's events compared with the past. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Bytes } from "../core/api/bytes.ts";
 import { checkTxn } from "../core/api/check.ts";
@@ -126,8 +126,8 @@ function judge(model: StoreState, asked: StoreInput, response: object): StoreSta
   return after;
 }
 
-it("the store responds as the model does, and rejects the same requests", () => {
-  fc.assert(
+it("the store responds as the model does, and rejects the same requests", async () => {
+  await fc.assert(
     fc.property(fc.array(input, { minLength: 10, maxLength: 80 }), (program) => {
       const bench = new EtcdStateFixture();
       const watchable = new Watchable(bench.state.mvcc, RULES);
@@ -158,7 +158,7 @@ interface WatchAsked extends MvccKeyRange {
   readonly back: number;
 }
 
-it("each watch receives all matching events from its start, in order, atomically and once", () => {
+it("each watch receives all matching events from its start, in order, atomically and once", async () => {
   const watch = fc.record({
     key,
     rangeEnd: end,
@@ -166,7 +166,7 @@ it("each watch receives all matching events from its start, in order, atomically
     back: fc.integer({ min: -3, max: 10 }),
   });
   const program = fc.array(fc.tuple(input, fc.boolean()), { minLength: 10, maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(program, fc.array(watch, { maxLength: 6 }), (steps, watches) => {
       const bench = new EtcdStateFixture();
       const watchable = new Watchable(bench.state.mvcc, RULES);

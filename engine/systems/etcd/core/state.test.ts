@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MemberId } from "./api/ids.ts";
 import type { AlarmType, InternalRaftRequest } from "./api/messages.ts";
@@ -138,8 +138,8 @@ const request: fc.Arbitrary<Partial<InternalRaftRequest>> = fc.oneof(
 const program = fc.array(request, { maxLength: 60 });
 
 describe("state", () => {
-  it("members that apply the same entries have the same bytes, including one restored from a snapshot halfway", () => {
-    fc.assert(
+  it("members that apply the same entries have the same bytes, including one restored from a snapshot halfway", async () => {
+    await fc.assert(
       fc.property(program, program, (first, second) => {
         const [a, b] = [new EtcdStateFixture(), new EtcdStateFixture()];
         for (const one of first) a.apply(one);
@@ -152,8 +152,8 @@ describe("state", () => {
     );
   });
 
-  it("a checkpoint is unaffected by later changes, and resuming from it gives the same results", () => {
-    fc.assert(
+  it("a checkpoint is unaffected by later changes, and resuming from it gives the same results", async () => {
+    await fc.assert(
       fc.property(program, program, (first, second) => {
         const bench = new EtcdStateFixture();
         bench.state.lessor.promote(0, 0);
@@ -172,8 +172,8 @@ describe("state", () => {
     );
   });
 
-  it("3.4 and 3.5 compute the same hash", () => {
-    fc.assert(
+  it("3.4 and 3.5 compute the same hash", async () => {
+    await fc.assert(
       fc.property(program, (requests) => {
         const [older, newer] = [new EtcdStateFixture({ release: "3.4.23" }), new EtcdStateFixture()];
         for (const one of requests) {

@@ -35,14 +35,14 @@ function advisory(takes: readonly SqlType[], mode: LockMode, suffix: string): Bu
         `pg_${name}`,
         takes,
         "void",
-        (run, key, hasWaited) => (hasWaited || run.tryLock(wanted(key)) ? VOID : run.queueFor(wanted(key))),
+        (run, key: bigint[], hasWaited) => (hasWaited || run.tryLock(wanted(key)) ? VOID : run.queueFor(wanted(key))),
       ],
-      [`pg_try_${name}`, takes, "boolean", (run, key) => run.tryLock(wanted(key))],
+      [`pg_try_${name}`, takes, "boolean", (run, key: bigint[]) => run.tryLock(wanted(key))],
     ];
   });
   return [
     ...locks,
-    [`pg_advisory_unlock${suffix}`, takes, "boolean", (run, key) => unlock(run, advisoryTag(key), mode)],
+    [`pg_advisory_unlock${suffix}`, takes, "boolean", (run, key: bigint[]) => unlock(run, advisoryTag(key), mode)],
   ];
 }
 

@@ -145,7 +145,7 @@ export function plan(
       return yield* [project([])].slice(skipped, end);
     }
     const candidates = sort === null ? passing() : sort([...passing()]).values();
-    for (let found = 0; found < end; ) {
+    for (let found = 0; found < end;) {
       const { done, value: tuple } = candidates.next();
       if (done === true) return;
       const shown = project(valuesOf(tuple));

@@ -32,7 +32,7 @@ export function bytesToArray(bytes: string): Uint8Array {
 export function bytesToText(bytes: string): string {
   if (isAscii(bytes)) return bytes;
   let text = "";
-  for (let i = 0; i < bytes.length; ) {
+  for (let i = 0; i < bytes.length;) {
     const lead = bytes.charCodeAt(i);
     const length = lead < 0x80 ? 1 : lead < 0xc2 ? 0 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : lead < 0xf5 ? 4 : 0;
     let code = length === 1 ? lead : lead & (0x7f >> length);

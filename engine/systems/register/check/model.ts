@@ -19,8 +19,7 @@ export type RegisterInput =
  * `value` answers get and get-set. `done` says whether another operation changed anything, and is true for a plain set.
  */
 export type RegisterOutput =
-  | { readonly type: "value"; readonly value: string | null }
-  | { readonly type: "done"; readonly done: boolean };
+  { readonly type: "value"; readonly value: string | null } | { readonly type: "done"; readonly done: boolean };
 
 /** Null when the key is not there. */
 interface Value {

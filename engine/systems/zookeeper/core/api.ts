@@ -109,10 +109,7 @@ export type ReadCall =
 
 /** `sync` brings the client's member up to date, and writes nothing. */
 export type ZkCall =
-  | WriteCall
-  | ReadCall
-  | { readonly call: "sync"; readonly path: string }
-  | { readonly call: "closeSession" };
+  WriteCall | ReadCall | { readonly call: "sync"; readonly path: string } | { readonly call: "closeSession" };
 
 /**
  * The result of one operation in a multi. If the multi fails, operations before the failing one report OK, and those

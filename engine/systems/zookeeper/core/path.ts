@@ -45,7 +45,7 @@ export function nodeKey(path: string): string {
 export function pathAndParents(path: string): readonly string[] {
   const paths = [path];
   if (!path.startsWith("/")) return paths;
-  for (let at = path; at.length > 1; ) {
+  for (let at = path; at.length > 1;) {
     at = at.slice(0, at.lastIndexOf("/")) || "/";
     paths.push(at);
   }

@@ -133,7 +133,9 @@ export class ZkEnsembleFixture {
   }
 
   heard(name: string): readonly ReceivedNotice[] {
-    return (this.#host.get(name as ProcessId) as Program).heard;
+    const program = this.#host.get(name as ProcessId);
+    if (!(program instanceof Program)) throw new Error(`${name} is not a client`);
+    return program.heard;
   }
 
   /** The events of this type, each with its time and process. */

@@ -27,7 +27,12 @@ export function useGuideButton(isOnCard: boolean): ReactNode {
   const { label, act, why } = guidedOffer(step, resource, LOCK_MESSAGES[lang], player);
   const text = label ?? (step.is === "wait" && !isOnCard ? LIVE_MESSAGES[lang].waiting(clientName(step.client)) : null);
   if (text === null) return null;
-  const run = (): void => void (isBusy || whileBusy(async () => void (await act?.())));
+  const run = (): void => {
+    if (isBusy) return;
+    whileBusy(async () => {
+      await act?.();
+    });
+  };
   return (
     <Button data-guide="" title={why} aria-disabled={act === undefined} aria-busy={isBusy} onClick={run}>
       {text}

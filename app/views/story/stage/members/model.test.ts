@@ -64,7 +64,7 @@ it.each([
   const [first] = replay.views!.deltas;
   const { fields, tables: own } = first!.parts!.etcd!;
   const deltas = [{ ...first, parts: { etcd: { fields, tables: { ...own, ...tables } } } }];
-  const views = { ...replay.views, deltas } as never;
+  const views = { ...replay.views, deltas } as unknown as NonNullable<typeof replay.views>;
   const facts = replayFacts(serversAt(replay, 30)[1]!, { ...replay, views }, 30);
   expect(facts.keys?.map(({ value }) => value)).toEqual(values);
 });
@@ -87,6 +87,6 @@ it("a narrow frame opens the member of the latest step, or the one that is about
     { process: "n1", at: 3 * MS },
     { process: "n2", at: 4 * MS },
   ];
-  const stepped = { ...replay, store: { ...replay.store, way } } as never;
+  const stepped = { ...replay, store: { ...replay.store, way } } as unknown as typeof replay;
   expect([2, 3, 4].map((ms) => busiestAt(stepped, ms * MS)?.id)).toEqual(["n1", "n1", "n2"]);
 });

@@ -20,7 +20,7 @@ export function fromText(text: string): Bytes {
 export function toText(bytes: Bytes): string {
   if (isAscii(bytes)) return bytes;
   let text = "";
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = runeLength(bytes, at);
     text += length === 0 ? "\ufffd" : utf8Decode(toArray(bytes.slice(at, at + length)));
     at += Math.max(1, length);

@@ -48,7 +48,7 @@ describe("protocol buffers", () => {
 
   it("a field's .proto name is its key in snake_case, unless overridden", () => {
     expect(Object.entries(LeaseGrantRequest.fields).map(([key, f]) => protoName(key, f))).toEqual(["TTL", "ID"]);
-    expect(protoName("createRevision", (KeyValue.fields as never)["createRevision"])).toBe("create_revision");
+    expect(protoName("createRevision", KeyValue.fields["createRevision"]!)).toBe("create_revision");
   });
 });
 

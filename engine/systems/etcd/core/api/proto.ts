@@ -387,7 +387,7 @@ function read(of: Descriptor, reader: ByteReader, end: number, depth = 0): objec
       const items = value[coded.key] === NONE ? [] : (value[coded.key] as unknown[]);
       value[coded.key] = items;
       if (!coded.packed || tag !== coded.tag) items.push(readOne(coded, reader, depth));
-      else for (const last = reader.varint() + reader.at; reader.at < last; ) items.push(readOne(coded, reader, depth));
+      else for (const last = reader.varint() + reader.at; reader.at < last;) items.push(readOne(coded, reader, depth));
     }
   }
   if (reader.at !== end) throw new MalformedBytes(`${of.name} is longer than it says`);

@@ -72,13 +72,7 @@ declare module "../../../../sim/events.ts" {
 }
 
 export type WorkloadMethod =
-  | "KV/Range"
-  | "KV/Put"
-  | "KV/DeleteRange"
-  | "KV/Txn"
-  | "KV/Compact"
-  | "Lease/LeaseGrant"
-  | "Lease/LeaseRevoke";
+  "KV/Range" | "KV/Put" | "KV/DeleteRange" | "KV/Txn" | "KV/Compact" | "Lease/LeaseGrant" | "Lease/LeaseRevoke";
 
 /** Relative weight of each operation. */
 const MIX = {

@@ -24,7 +24,7 @@ const NAMED: Readonly<Record<string, string>> = {
 /** Quotes a byte string like Go's `%q`, and returns text. */
 export function quoteBytes(bytes: Bytes): string {
   let out = '"';
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = runeLength(bytes, at);
     out += length === 0 ? `\\x${hex(bytes.charCodeAt(at), 2)}` : quoteRune(toText(bytes.slice(at, at + length)));
     at += Math.max(1, length);

@@ -24,15 +24,7 @@ export const NO_METADATA: GrpcMetadata = { token: null, hasLeader: false };
 
 /** One timer per component. Timers use awake time, which stops while the process is paused. */
 export type TimerName =
-  | "requests"
-  | "reads"
-  | "sync"
-  | "progress"
-  | "expiry"
-  | "forwards"
-  | "leaderless"
-  | "commit"
-  | "version";
+  "requests" | "reads" | "sync" | "progress" | "expiry" | "forwards" | "leaderless" | "commit" | "version";
 export const TIMERS: readonly TimerName[] = [
   "requests",
   "reads",

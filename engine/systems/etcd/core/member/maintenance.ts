@@ -35,10 +35,7 @@ export interface MaintenanceCheckpoint {
 }
 
 type MaintenanceMethod =
-  | "Maintenance/Defragment"
-  | "Maintenance/Hash"
-  | "Maintenance/HashKV"
-  | "Maintenance/MoveLeader";
+  "Maintenance/Defragment" | "Maintenance/Hash" | "Maintenance/HashKV" | "Maintenance/MoveLeader";
 
 export class Maintenance {
   readonly #core: MemberCore;

@@ -10,8 +10,7 @@ type TimeToLiveAnswer = Of<typeof LeaseTimeToLiveResponse>;
 
 /** A client's lease request that only the leader can answer. */
 export type LeaseQuestion =
-  | { readonly type: "renew"; readonly lease: LeaseId }
-  | { readonly type: "time-to-live"; readonly request: TimeToLive };
+  { readonly type: "renew"; readonly lease: LeaseId } | { readonly type: "time-to-live"; readonly request: TimeToLive };
 
 /** The renewed TTL (0 for an unknown lease), a LeaseTimeToLive response, or an error. */
 export type LeaseReply =

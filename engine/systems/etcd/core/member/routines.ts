@@ -55,12 +55,7 @@ const MISSING_LEADER = concurrencyError('"leader" field must be provided');
 const CANCELLED: EtcdError = { code: CODES.Canceled, message: "context canceled" };
 
 export type ServiceMethod =
-  | "Lock/Lock"
-  | "Lock/Unlock"
-  | "Election/Campaign"
-  | "Election/Proclaim"
-  | "Election/Leader"
-  | "Election/Resign";
+  "Lock/Lock" | "Lock/Unlock" | "Election/Campaign" | "Election/Proclaim" | "Election/Leader" | "Election/Resign";
 
 type Work =
   /** Waiting for the session's lease to be granted. */

@@ -253,7 +253,7 @@ export class Commands {
     if (rules.refusesOtherForms && (args[0] !== "-c" || args.length < 2))
       throw unsupported(`${name} ${args[0] ?? "without -c"}`);
     const steps: ShellPipeline[] = [];
-    for (let left = `${args[args.indexOf("-c") + 1] ?? ""}\n`; left !== ""; ) {
+    for (let left = `${args[args.indexOf("-c") + 1] ?? ""}\n`; left !== "";) {
       const read = readCommand(left, rules);
       if (read.type === "refused") throw new Refused(read.why, { sign: read.sign });
       if (read.type === "open" || (!rules.hasSubshells && job.nested >= NESTED_MAX))

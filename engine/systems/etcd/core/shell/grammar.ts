@@ -28,13 +28,7 @@ const SPECIAL_PARAMETER =
 const OTHER_EXPANSION = /^\$\{(?![A-Za-z_]\w*(?::?-[^{}"'$`\\~]*)?\})[^}\n]*\}/;
 
 export type UnsupportedSyntax =
-  | "background"
-  | "substitution"
-  | "parentheses"
-  | "compound"
-  | "sign"
-  | "placeholder"
-  | "nested";
+  "background" | "substitution" | "parentheses" | "compound" | "sign" | "placeholder" | "nested";
 
 export type Read =
   | { readonly type: "steps"; readonly steps: readonly ShellPipeline[]; readonly length: number }
@@ -286,7 +280,7 @@ class Reader {
 
   #document({ tag, isQuoted, keepsTabs }: HereDocument): Word {
     const from = this.at;
-    for (let start = from; start < this.#text.length; ) {
+    for (let start = from; start < this.#text.length;) {
       const newline = this.#text.indexOf("\n", start);
       const end = newline < 0 ? this.#text.length : newline;
       // Pasted text is often indented, including the closing delimiter.

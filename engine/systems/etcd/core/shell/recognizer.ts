@@ -83,7 +83,7 @@ export function isSureBySyntax(text: string, reader: CommandRecognizer): boolean
 
 function commandsIn(line: string): readonly (readonly string[])[] {
   const all: (readonly string[])[] = [];
-  for (let from = 0; from < line.length; ) {
+  for (let from = 0; from < line.length;) {
     const { end, commands } = statementAt(line, from);
     all.push(...commands);
     from = end;

@@ -22,7 +22,7 @@ export function readRefusedLine(
   rules: EngineRules,
 ): RefusedLine {
   const steps: ShellPipeline[] = [];
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const { end, commands, awaited } = statementAt(text, from);
     const statement = text.slice(from, end);
     const read = readCommand(`${statement}\n`, rules);

@@ -54,7 +54,7 @@ class ShellFixture {
   /** `txn` reads three parts; everything prints its first word. */
   #tool(args: readonly string[], stdin: Stdin): void {
     if (args[0] === "txn")
-      for (let parts = 0; parts < 3; ) {
+      for (let parts = 0; parts < 3;) {
         stdin.wanted = { is: "txn", part: parts };
         const line = stdin.line();
         if (line === null) break;

@@ -45,7 +45,7 @@ class Scanner {
   }
 
   scan(): Statement {
-    for (let previous = ""; ; ) {
+    for (let previous = ""; ;) {
       this.#take(BLANKS);
       if (this.#at >= this.#text.length) return this.#result(this.#closers[0] ?? (this.#awaitsBody ? "}" : null));
       const operator = this.#take(OPERATOR);

@@ -19,9 +19,7 @@ export interface WantedPassword {
 
 /** What a command reads. A paste mixes that with prompts, results and further commands. */
 export type Wanted =
-  | WantedPassword
-  | { readonly is: "value" | "watch" }
-  | { readonly is: "txn"; readonly part: number };
+  WantedPassword | { readonly is: "value" | "watch" } | { readonly is: "txn"; readonly part: number };
 
 /**
  * Returns the next line, and whether input has ended. Unread lines are left for the next reader. Returns `command` if

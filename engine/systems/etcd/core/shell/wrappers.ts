@@ -41,7 +41,7 @@ export function stripWrappers(words: readonly string[], isTool: NameTest, rules:
 }
 
 function parsedPosition(words: readonly string[], isMeant: NameTest): number {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const wrapper = words[at] ?? "";
     if (!WRAPPERS.has(wrapper) || wrapper === "timeout") return at;
     const next = LOCAL.test(wrapper) ? afterOptions(words, at) : inContainer(words, at, isMeant);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { contains, type MvccKeyRange } from "../mvcc/span.ts";
 import { WatcherGroup } from "./watcher-group.ts";
@@ -9,8 +9,8 @@ const span: fc.Arbitrary<MvccKeyRange> = fc.record({
   rangeEnd: fc.oneof(fc.constant(""), fc.constant("\0"), letters),
 });
 
-it("finds exactly the watchers whose range contains a key, after any additions and removals", () => {
-  fc.assert(
+it("finds exactly the watchers whose range contains a key, after any additions and removals", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(span, fc.boolean())), fc.array(letters), (added, keys) => {
       const group = new WatcherGroup<MvccKeyRange>();
       const inside = new Set<MvccKeyRange>();

@@ -27,9 +27,7 @@ export interface TypeName {
 }
 
 export type SqlTarget =
-  | "*"
-  | { readonly allOf: string }
-  | { readonly value: SqlExpression; readonly as: string | null };
+  "*" | { readonly allOf: string } | { readonly value: SqlExpression; readonly as: string | null };
 export type Assignment = readonly [column: string, value: SqlExpression];
 export type LockWaitPolicy = "wait" | "nowait" | "skip";
 export type SqlIsolation = "read uncommitted" | "read committed" | "repeatable read";

@@ -12,14 +12,7 @@ type Token =
   | { readonly type: "T_ERROR"; readonly why: string; readonly at: number }
   | { readonly type: PlainToken; readonly at: number };
 type PlainToken =
-  | "T_OBJ_BEGIN"
-  | "T_OBJ_END"
-  | "T_ARR_BEGIN"
-  | "T_ARR_END"
-  | "T_NULL"
-  | "T_COLON"
-  | "T_COMMA"
-  | "T_END";
+  "T_OBJ_BEGIN" | "T_OBJ_END" | "T_ARR_BEGIN" | "T_ARR_END" | "T_NULL" | "T_COLON" | "T_COMMA" | "T_END";
 
 const MARKS: Readonly<Record<string, PlainToken>> = {
   "{": "T_OBJ_BEGIN",

@@ -38,7 +38,7 @@ export const grep: Filter = (args, { read, spend, isStrict }) => {
   }
   function partsOf(line: string): string[] {
     const parts: string[] = [];
-    for (let at = 0; at < line.length; ) {
+    for (let at = 0; at < line.length;) {
       const end = endsOf(line, [at]).reduce((longest, one) => Math.max(longest, one), at);
       if (end > at) parts.push(line.slice(at, end));
       at = Math.max(end, at + 1);
