@@ -70,6 +70,7 @@ export {
 } from "./labs/own/driver.ts";
 export { isVariableName, type LabSource, lineOfStep, type Untested } from "./labs/own/source.ts";
 export {
+  isOtherRuntime,
   markedRedlock,
   PACKAGES,
   packagesIn,

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { sample } from "../harness/own-locks/samples.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import { librariesIn, versionsIn } from "../systems/all/libraries.ts";
+import { isOtherRuntime, librariesIn, versionsIn } from "../systems/all/libraries.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { ownLab } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";
@@ -115,4 +115,15 @@ it("only a whole import specifier names a library", () => {
 it("a version is named under the package that the program imports", () => {
   const versions = { ioredis: "5.1.0", redlock: "5.0.0", redlock4: "4.2.0" };
   expect(versionsIn(sample("redlock4.ts"), versions)).toEqual(["ioredis 5.1.0", "redlock 4.2.0"]);
+});
+
+it("a runtime differs only by the interpreter, or by a library that the program imports", () => {
+  const current = { guest: "2", ioredis: "5.1.0", pg: "8.0.0" };
+  const differsBy = (change: object) => isOtherRuntime(withIoredis(""), { ...current, ...change }, current);
+  expect([{}, { pg: "7.0.0" }, { ioredis: "4.0.0" }, { guest: "1" }].map(differsBy)).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
 });

@@ -1,5 +1,6 @@
 /** A user's program may behave differently on another runtime, and then its recorded commands no longer fit its run. */
 import { guestEngineFor } from "../labs/own/source.ts";
+import { isOtherRuntime } from "../systems/all/libraries.ts";
 import type { Branch, Branches } from "./branches.ts";
 import type { RunSpec } from "./config.ts";
 import { Diverged } from "./execution.ts";
@@ -13,8 +14,7 @@ export type StoredRun = CommandLog & Branches & { readonly spec: RunSpec };
 export function divergesOnThisRuntime(registry: SystemRegistry, run: StoredRun): boolean {
   const source = run.spec.config.lab?.source;
   if (source === undefined) return false;
-  const current = Object.entries(guestEngineFor(source.text).runtime);
-  if (current.every(([name, version]) => source.runtime[name] === version)) return false;
+  if (!isOtherRuntime(source.text, source.runtime, guestEngineFor(source.text).runtime)) return false;
   return ![run, ...(run.futures ?? [])].every((log) => fits(registry, run.spec, log));
 }
 

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { SOURCE_MAX } from "../../../../engine/index.ts";
 import {
   joinSource,
+  isOtherRuntime,
   type LabSource,
   markedRedlock,
   packagesIn,
@@ -51,7 +52,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
   const { noDiscovery } = useMessages(SEARCH_MESSAGES);
   const { runtime } = current ?? source;
   const libraries = versionsIn(source.text, runtime);
-  const differs = JSON.stringify(runtime) !== JSON.stringify(source.runtime);
+  const differs = isOtherRuntime(source.text, source.runtime, runtime);
   return (
     <div className={css["toolbar"]}>
       <header>
