@@ -100,7 +100,8 @@ test("a wiki gets a URL, and its frame shows a story's link in the player but ke
   const urls = [player, hosts.site + LINK, `${hosts.site}?story=lease&autoplay=0`];
   await page.goto(hosts.page(urls.map((url) => `<iframe src="${url}" width="708" height="600"></iframe>`).join("")));
   const frame = (index: number) => page.locator("iframe").nth(index).contentFrame();
-  for (const index of [0, 1]) await expect(frame(index).getByRole("button", { name: /^Play: / })).toBeVisible();
+  for (const index of [0, 1])
+    await expect(frame(index).getByRole("button", { name: /^Play(, \d+ s)?: / })).toBeVisible();
   await expect(frame(1).locator("hgroup")).toContainText("Title not written by Lockstep");
   await expect(frame(2).getByRole("button", { name: "Share" })).toBeVisible();
 });

@@ -30,7 +30,7 @@ test("the Embed dialog offers a run from its start, for the folder that the user
   await folder.fill("https://docs.example/assets/sim");
   await expect(code).toHaveValue(/src="https:\/\/docs\.example\/assets\/sim\/lockstep\.js"/);
   await expect(command).toHaveValue(/^npx --no-install lockstep export "http.*#s=1\.[\w-]+" assets\/sim\/$/);
-  await expect(preview.getByRole("button", { name: /^Play: / })).toBeVisible();
+  await expect(preview.getByRole("button", { name: /^Play(, \d+ s)?: / })).toBeVisible();
   await folder.fill("my files");
   await expect(dialog.getByRole("alert")).toContainText("Enter a path such as /lockstep/");
   await expect(code).toHaveCount(0);

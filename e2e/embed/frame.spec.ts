@@ -5,7 +5,7 @@ import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { leader, members } from "../cluster.ts";
 import { built, eventsOf, expect, test } from "./host.ts";
 
-const POSTER = { name: /^Play: / };
+const POSTER = { name: /^Play(, \d+ s)?: / };
 const PAUSE = { name: "Pause", exact: true };
 
 test("ten plain iframes share one download, show ten posters with their own titles, and start no engine", async ({

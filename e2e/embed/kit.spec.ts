@@ -114,7 +114,7 @@ for (const format of ["HTML", "reveal.js", "iframe"])
         if (hasImage) await page.getByRole("button", { name: /Play/ }).click();
         const frame = page.frameLocator("iframe");
         await expect(frame.locator("#root")).toContainText(subject.sees);
-        const poster = frame.getByRole("button", { name: /^Play: / });
+        const poster = frame.getByRole("button", { name: /^Play(, \d+ s)?: / });
         // Only a story waits on its poster, and not on a slide. Anything else shows that button just while it loads.
         const isStory = /\bstory=|\.lockstep\.json/.test(code);
         if (isStory && !hasImage && format !== "reveal.js") await poster.click();

@@ -9,7 +9,7 @@ import { DIST, eventsOf, expect, test } from "./host.ts";
 import { OUTAGE, releasedLink, storyFile, storyLink } from "./stories.ts";
 
 const RUN = "e8-raft-futures";
-const POSTER = { name: /^Play: / };
+const POSTER = { name: /^Play(, \d+ s)?: / };
 const readyOf = (page: Page) => page.evaluate(() => mounted.ready);
 const playToEnd = (page: Page) =>
   page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("paused")));

@@ -159,7 +159,7 @@ for (const instant of [false, true])
 
     await page.getByRole("link", { name: "Runbook" }).first().click();
     await page.getByRole("link", { name: "The postmortem" }).click();
-    await frame.getByRole("button", { name: /^Play: / }).press("Enter");
+    await frame.getByRole("button", { name: /^Play(, \d+ s)?: / }).press("Enter");
     await expect(frame.getByRole("button", PAUSE)).toBeVisible();
   });
 

@@ -125,7 +125,7 @@ test("files are opened and saved, names are completed, and another runtime is an
   await page.getByRole("group", { name: "Run file" }).getByRole("button", { name: "Save" }).click();
   const file = readFileSync(await (await saving).path(), "utf8");
   await page.keyboard.press("Escape");
-  await dropFile(page, file.replace("5.8.0", "5.0.0"));
+  await dropFile(page, file.replace(/("redis-semaphore": ?)"[^"]+"/, '$1"5.0.0"'));
   await expect(page.getByText("recorded with other versions")).toBeVisible();
 
   await editor(page).focus();

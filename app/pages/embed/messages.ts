@@ -2,7 +2,8 @@ import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 
 const EN = {
-  play: (title: string) => `Play: ${title}`,
+  /** A button's name must contain its visible text, or voice control cannot find it. */
+  poster: (text: string, title: string) => `${text}: ${title}`,
   lasts: (seconds: number) => `Play, ${seconds} s`,
   before: "Previous scene",
   open: "Open in Lockstep",
@@ -42,7 +43,7 @@ const EN = {
 };
 
 const ZH: typeof EN = {
-  play: (title) => `播放：${title}`,
+  poster: (text, title) => `${text}：${title}`,
   lasts: (seconds) => `播放，${seconds} 秒`,
   before: "上一步",
   open: "在 Lockstep 中打开",

@@ -13,7 +13,7 @@ export function PlayButton({ playing }: { readonly playing: boolean }) {
     <button
       type="button"
       className={css["play"]}
-      aria-label={started ? (playing ? strings.pause : strings.play) : embedStrings.play(title)}
+      aria-label={started ? (playing ? strings.pause : strings.play) : embedStrings.poster(strings.play, title)}
       onClick={() => (playing ? show?.playback.pause() : void play())}
     >
       <i>

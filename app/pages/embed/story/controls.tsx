@@ -13,7 +13,7 @@ interface Props {
 /** Those of a replay's playback controls that the embed's options allow. A poster has only its play button. */
 export function Controls({ invitation, steps }: Props) {
   const player = useReplayPlayback();
-  const posterLabel = useEmbedStrings().play(useTitle());
+  const posterLabel = useEmbedStrings().poster(invitation, useTitle());
   const { started, options } = useFrame();
   const showsPlay = useShows("play");
   const showsSteps = useShows("steps");

@@ -10,7 +10,7 @@ import type { Point } from "./geometry.ts";
 import type { Figure } from "./marks.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
 import { type Flourish, useFlourish } from "./motion.ts";
-import { Marks, Reach } from "./paint.tsx";
+import { Marks, nameWithText, Reach } from "./paint.tsx";
 import shared from "./picture.module.css";
 import { boxStyle, flag, rem } from "./style.ts";
 
@@ -71,7 +71,7 @@ function Card({ scene: { layout, language }, controls, face }: PictureProps & { 
         className={css["letter"]}
         style={boxStyle(letter.box, box)}
         disabled={controls === undefined}
-        aria-label={controls && STACK_MESSAGES[language.lang].follow(name)}
+        aria-label={controls && nameWithText(STACK_MESSAGES[language.lang].follow(name), letter.marks)}
         aria-pressed={controls && isMarked}
         onClick={() => controls?.following.toggle("client", id)}
       >

@@ -4,7 +4,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import { STACK_MESSAGES } from "../messages.ts";
 import type { KeyFace } from "./faces/key.ts";
 import { type Flourish, useFlourish } from "./motion.ts";
-import { Marks, Reach } from "./paint.tsx";
+import { Marks, nameWithText, Reach } from "./paint.tsx";
 import css from "./store.module.css";
 import { boxStyle, flag, slidingStyle } from "./style.ts";
 
@@ -46,7 +46,7 @@ export function KeyCard({ face: { key, isMarked, box, marks, name, facts }, lang
           style={boxStyle(name.box, box)}
           title={value === null ? id : `${id} = ${value}`}
           disabled={onFollow === undefined || onLeft !== undefined}
-          aria-label={onFollow && STACK_MESSAGES[lang].follow(key.name)}
+          aria-label={onFollow && nameWithText(STACK_MESSAGES[lang].follow(key.name), name.marks)}
           aria-pressed={onFollow && isMarked}
           onClick={onFollow}
         >

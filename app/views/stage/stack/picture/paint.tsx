@@ -150,6 +150,12 @@ function Ring({ mark, within }: { readonly mark: RingMark; readonly within: Poin
   );
 }
 
+/** The name of a button that shows these marks. Voice control finds a button by its visible text, so the name has it. */
+export function nameWithText(name: string, marks: readonly Mark[]): string {
+  const text = marks.flatMap((mark) => (mark.is === "text" ? mark.lines : [])).join(" ");
+  return name.includes(text) ? name : `${name}: ${text}`;
+}
+
 /** Inside a button, it makes a larger box take that button's clicks. */
 export function Reach({ box, within }: { readonly box: Box; readonly within: Point }) {
   return <i className={css["reach"]} style={boxStyle(box, within)} />;

@@ -3,7 +3,7 @@ import { type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState } fr
 import { STACK_MESSAGES } from "../messages.ts";
 import type { PictureProps } from "../picture/controls.ts";
 import { clamp } from "../picture/geometry.ts";
-import { Marks, Reach } from "../picture/paint.tsx";
+import { Marks, nameWithText, Reach } from "../picture/paint.tsx";
 import shared from "../picture/picture.module.css";
 import { boxAt } from "../picture/routes.ts";
 import { StoreHeading } from "../picture/store-heading.tsx";
@@ -116,7 +116,7 @@ function Line({ scene, controls, list, onWhole, face, place }: LineProps) {
           style={boxStyle(name.box, box)}
           title={label}
           disabled={controls === undefined || (is !== "key" && is !== "lease")}
-          aria-label={controls && STACK_MESSAGES[lang].follow(row.name)}
+          aria-label={controls && nameWithText(STACK_MESSAGES[lang].follow(row.name), name.marks)}
           aria-pressed={controls && isMarked}
           onClick={() => controls?.following.toggle(is === "lease" ? "lease" : "key", id)}
         >
@@ -129,7 +129,7 @@ function Line({ scene, controls, list, onWhole, face, place }: LineProps) {
         <button
           type="button"
           style={boxStyle(opener.box, box)}
-          aria-label={TERMINAL_MESSAGES[lang].readWhole(row.name)}
+          aria-label={nameWithText(TERMINAL_MESSAGES[lang].readWhole(row.name), opener.marks)}
           aria-haspopup="dialog"
           onClick={(event) => onWhole(row, event)}
         >
