@@ -58,17 +58,18 @@ function Invariant({ resource: { counter, lostUpdates } }: { readonly resource: 
   const show = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
   const verdict = lostUpdates > 0 ? messages.violated(lostUpdates) : messages.holds;
+  const count = messages.staleWrites(lostUpdates);
   return (
     <button
       type="button"
       className={css["invariant"]}
       data-violated={lostUpdates > 0 ? "" : undefined}
-      aria-label={verdict}
+      aria-label={`${verdict}, ${count}`}
       disabled={!hasDrawers}
       onClick={() => show("history")}
     >
       <span data-long>{verdict}</span>
-      <span data-short>{messages.staleWrites(lostUpdates)}</span>
+      <span data-short>{count}</span>
     </button>
   );
 }
