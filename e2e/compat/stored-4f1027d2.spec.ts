@@ -2,9 +2,9 @@
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";
-import { expectFacts, expectProgress, linksWithFacts, LOADING, WINDOW } from "./stored-facts.ts";
+import { expectFacts, expectProgress, linksWithFacts, LOADING, openSnippet, WINDOW } from "./stored-facts.ts";
 
-const { storedPath, storedText } = storedBy("4f1027d2");
+const { storedPath } = storedBy("4f1027d2");
 const SUCCESS = { status: 0, stderr: "" };
 
 test.use({ viewport: WINDOW });
@@ -44,15 +44,10 @@ const SNIPPETS = {
 
 for (const [name, facts] of Object.entries(SNIPPETS))
   test(`the snippet ${name} shows its run`, { tag: name === "story-file" ? [] : ["@long"] }, async ({ page }) => {
-    const body = `<meta charset="utf-8"><link rel="icon" href="data:,">${storedText(`embed-${name}.snippet.txt`)}`;
-    await page.route("**/page.html", (route) => route.fulfill({ contentType: "text/html", body }));
-    await page.route("**/lockstep/**", async (route) => {
-      const url = route.request().url().replace("/lockstep/", "/");
-      if (url.endsWith(".lockstep.json")) await route.fulfill({ path: storedPath("story-redlock.lockstep.json") });
-      else await route.fulfill({ response: await route.fetch({ url }) });
-    });
-    await page.goto("/page.html");
-    await expect(page.frameLocator("iframe").locator("body")).toContainText(facts, LOADING);
+    await expect(await openSnippet(page, "4f1027d2", name, "story-redlock.lockstep.json")).toContainText(
+      facts,
+      LOADING,
+    );
   });
 
 test("progress is restored from a file, and from the browser's storage", ({ page }) =>

@@ -1,4 +1,4 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { expect } from "../harness.ts";
 import { type Release, storedBy } from "../links/stored.ts";
 
@@ -32,6 +32,11 @@ const IN_CI = new Set([
   "story-zookeeper",
   "lesson-same-fault-scene",
   "embed-raft-exercise",
+  // Engine 13
+  "raft-slow-disk",
+  "story-labels-scene",
+  "program-redis-semaphore",
+  "lesson-fencing-scene",
 ]);
 
 /** The links of a release's `expected.json`, each with the tag of its tier. */
@@ -106,7 +111,11 @@ export async function expectFacts(page: Page, link: string, facts: readonly stri
 }
 
 /** Expects exactly the steps with these topics to be done, after an import and with the release's `localStorage`. */
-export async function expectProgress(page: Page, release: Release, topics: readonly string[]): Promise<void> {
+export async function expectProgress(
+  page: Page,
+  release: Release,
+  topics: readonly (string | RegExp)[],
+): Promise<void> {
   const { storedPath, storedText } = storedBy(release);
   const expectDone = async (): Promise<void> => {
     const done = page.locator(".course li[data-is=done]");
@@ -122,4 +131,18 @@ export async function expectProgress(page: Page, release: Release, topics: reado
   }, storedText("local-storage.json"));
   await page.reload();
   await expectDone();
+}
+
+/** Opens a page that has the release's snippet, with the site's files in `lockstep/` and `storyFile` under any name. */
+export async function openSnippet(page: Page, release: Release, name: string, storyFile: string): Promise<Locator> {
+  const { storedPath, storedText } = storedBy(release);
+  const body = `<meta charset="utf-8"><link rel="icon" href="data:,">${storedText(`embed-${name}.snippet.txt`)}`;
+  await page.route("**/page.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.route("**/lockstep/**", async (route) => {
+    const url = route.request().url().replace("/lockstep/", "/");
+    if (url.endsWith(".lockstep.json")) await route.fulfill({ path: storedPath(storyFile) });
+    else await route.fulfill({ response: await route.fetch({ url }) });
+  });
+  await page.goto("/page.html");
+  return page.frameLocator("iframe").locator("body");
 }

@@ -106,7 +106,7 @@ function replayed(link: string) {
   };
 }
 
-const STORED_RUNS = (["17485662", "b99a8e8b", "d36cd551", "4f1027d2"] as const).flatMap((release) => {
+const STORED_RUNS = (["17485662", "b99a8e8b", "d36cd551", "4f1027d2", "d7177fbf"] as const).flatMap((release) => {
   const { storedLinks } = storedBy(release);
   // The other links name a challenge or a lesson's scene, and contain no run.
   return storedLinks()
@@ -114,7 +114,7 @@ const STORED_RUNS = (["17485662", "b99a8e8b", "d36cd551", "4f1027d2"] as const).
     .map((stored) => ({ release, ...stored }));
 });
 
-it("the stored runs are complete", () => expect(STORED_RUNS).toHaveLength(51));
+it("the stored runs are complete", () => expect(STORED_RUNS).toHaveLength(68));
 
 it.each(STORED_RUNS)("$name of release $release keeps its hash", ({ link }) => {
   expect(replayed(link).hasSameHash).toBe(true);

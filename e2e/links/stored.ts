@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-export type Release = "2c5ae4ac" | "17485662" | "b99a8e8b" | "d36cd551" | "4f1027d2";
+export type Release = "2c5ae4ac" | "17485662" | "b99a8e8b" | "d36cd551" | "4f1027d2" | "d7177fbf";
 
 export function storedBy(release: Release) {
   const storedPath = (name: string): string => fileURLToPath(new URL(`release-${release}/${name}`, import.meta.url));
