@@ -12,15 +12,26 @@ const SECRET_FIELDS = new Set(["value", "password", "hashedPassword"]);
 /** An auth token issued by a simulated member. It derives from the seed and the replay needs it, so it is kept. */
 const SIMULATED_TOKEN = /^[A-Za-z]{16}\.\d+$/;
 
-type Swap = (secret: Bytes) => Bytes;
+type Swap = (secret: Bytes, kind: keyof ClientSecrets) => Bytes;
 
-export function maskValues<One extends Recorded>(commands: readonly One[]): One[] {
-  const secrets = new Set<Bytes>();
-  swapAll(commands, (secret) => {
-    secrets.add(secret);
+export interface ClientSecrets {
+  /** Passwords, their hashes, and auth tokens that the simulation did not issue. */
+  readonly passwords: ReadonlySet<Bytes>;
+  readonly values: ReadonlySet<Bytes>;
+}
+
+export function clientSecretsOf(commands: readonly Recorded[]): ClientSecrets {
+  const secrets = { passwords: new Set<Bytes>(), values: new Set<Bytes>() };
+  swapAll(commands, (secret, kind) => {
+    secrets[kind].add(secret);
     return "";
   });
-  const masks = masksOf(secrets);
+  return secrets;
+}
+
+export function maskValues<One extends Recorded>(commands: readonly One[]): One[] {
+  const { passwords, values } = clientSecretsOf(commands);
+  const masks = masksOf(new Set([...passwords, ...values]));
   return swapAll(commands, (secret) => masks.get(secret) ?? "");
 }
 
@@ -54,7 +65,8 @@ function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap): On
     const call = `${input.connection}/${input.call}`;
     if (input.do === "call") {
       methods.set(call, input.method);
-      if (input.token !== null && !SIMULATED_TOKEN.test(input.token)) input.token = swap(fromText(input.token));
+      if (input.token !== null && !SIMULATED_TOKEN.test(input.token))
+        input.token = swap(fromText(input.token), "passwords");
     }
     if (input.bytes !== null) input.bytes = swapInBytes(methods.get(call) ?? "", input.bytes, swap);
     return { ...recorded, command: { ...command, input } };
@@ -79,7 +91,7 @@ function swapInMessage({ fields }: Descriptor, message: unknown, swap: Swap): ob
     if (Array.isArray(item)) return item.map((one) => swapped(key, field, one));
     if (item !== null && field.message !== null) return swapInMessage(field.message(), item, swap);
     if (typeof item !== "string" || !SECRET_FIELDS.has(key)) return item;
-    return swap(field.kind === "string" ? fromText(item) : item);
+    return swap(field.kind === "string" ? fromText(item) : item, key === "value" ? "values" : "passwords");
   };
   const values = message as Readonly<Record<string, unknown>>;
   return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, swapped(key, field, values[key])]));
