@@ -1,10 +1,9 @@
 /** Flags and help text of `lockstep etcd`. Usage errors are reported before the cluster starts. */
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { parseArgs } from "node:util";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
-import { checkOption, type FlagTable, type FlagValues } from "./arguments.ts";
+import { checkOption, type FlagTable, type FlagValues, parseUnchecked, spellingsOf } from "./arguments.ts";
 import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
 import { lockstepLine } from "./launcher.ts";
@@ -84,7 +83,7 @@ export function readCommandLine<Table extends FlagTable = typeof FLAGS>(
   args: readonly string[],
   table: FlagTable = FLAGS,
 ): CommandLine<Table> {
-  const all = parseArgs({ args: [...args], options: table, strict: false, tokens: true }).tokens;
+  const all = parseUnchecked(args, table).tokens;
   const options = all
     .slice(0, all.findIndex(({ kind }) => kind !== "option") >>> 0)
     .filter((one) => one.kind === "option");
@@ -106,7 +105,7 @@ export function readCommandLine<Table extends FlagTable = typeof FLAGS>(
   )
     throw new UsageError(`Unexpected argument "${args[end]}": flags come first, and the command follows --.`);
   return {
-    flags: parseArgs({ args: args.slice(0, end), options: table, strict: false }).values as Flags<Table>,
+    flags: parseUnchecked(args.slice(0, end), table).values as Flags<Table>,
     command: args.slice(args[end] === "--" ? end + 1 : end),
     faults: options.flatMap(({ name, value = "" }) =>
       /^faults?$/.test(name) ? [{ isFile: name === "faults", value }] : [],
@@ -115,7 +114,7 @@ export function readCommandLine<Table extends FlagTable = typeof FLAGS>(
 }
 
 function isOwnFlag(arg: string, table: FlagTable): boolean {
-  return arg.startsWith("--") && Object.hasOwn(table, arg.slice(2));
+  return arg.startsWith("--") && spellingsOf(table).includes(arg.slice(2));
 }
 
 export function optionsOf({ seed, members, release, page, out, ...rest }: Flags): EtcdOptions {
