@@ -165,11 +165,14 @@ export interface Report {
   readonly lag: number;
   /** The record reached its size limit. The cluster kept serving, and the run file ends there. */
   readonly isFull: boolean;
-  /** The trace hash of the run file. */
+  /** The trace hash of the run, and of its unmasked run file. */
   readonly hash: string;
-  /** The text of the file that the page replays. Unless masked, it holds everything that the clients sent. */
+  /**
+   * The text of the file that the page replays. Values and passwords are masked unless `masked` is false. It throws if the
+   * masked run would go differently.
+   */
   runFile(options?: { readonly masked?: boolean }): string;
-  /** The run as a link to the given Lockstep page, or null if it is too large for a link. */
+  /** The run as a link to the given Lockstep page, or null if it is too large for a link. It masks as `runFile` does. */
   link(page: string, options?: { readonly masked?: boolean }): string | null;
   /** Alias of `violation`. */
   readonly broken: string | null;

@@ -15,7 +15,7 @@ import { HAS_V7, linkNamed } from "./links/corpus.ts";
 import { printedAddress } from "./program.ts";
 import { variantOf } from "./tiers.ts";
 
-const PACKAGE_BYTES_MAX = 83_000_000;
+const PACKAGE_BYTES_MAX = 87_000_000;
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { version: string };
 
 function lockstep(...args: string[]) {

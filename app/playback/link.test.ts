@@ -2,25 +2,24 @@ import { describe, expect, it } from "vitest";
 import { LINK_LIMITS, SECOND } from "../../engine/index.ts";
 import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
 import { decodeLink } from "../shared/link/link.ts";
-import { linkFragment, sharedRecording, storyBundleOf } from "./link.ts";
+import { withMarks } from "./link.ts";
+import { outgoingRun } from "./outgoing.ts";
 import type { Playback } from "./playback.ts";
-import { computeInPage } from "./testing.ts";
+import { computeInPage, linkOf } from "./testing.ts";
 
-const RUN = { spec: cluster(1, {}), commands: [], at: SECOND / 10, n: 5, hash: "0123456789abcdef" };
-const AS_STORY = { asStory: true };
+const RUN = { spec: cluster(1, {}), commands: [], at: 75 * SECOND, n: 5, hash: "0123456789abcdef" };
 
 /** A playback whose clock shows 70 s of 100 s, after 5 s of warm-up. */
-function playbackOf(info: object = {}, run: object | null = RUN, engine?: object): Playback {
+function playbackOf(info: object = {}, run: object | null = RUN): Playback {
   return {
     position: () => ({ at: 75 * SECOND, origin: 5 * SECOND }),
     info: () => ({ view: { tab: "log" }, isEdited: false, span: { from: 0, to: 100 * SECOND }, ...info }),
     recording: () => Promise.resolve(run),
-    compute: engine === undefined ? computeInPage : (task: (given: object) => unknown) => task(engine),
+    compute: computeInPage,
   } as unknown as Playback;
 }
 
-const storyOf = async (info: object, options: object = AS_STORY) =>
-  (await sharedRecording(playbackOf(info), options)).story;
+const storyOf = async (info: object) => (await outgoingRun(playbackOf(info)).story()).story;
 
 describe("a run that is shared as a story", () => {
   it.each([
@@ -47,20 +46,19 @@ describe("a run that is shared as a story", () => {
     const story = { title: "T", origin: 0, start: 0, end: 0.1 };
     const plot = { spec: RUN.spec, startsAt: 0, steps: [], endsAt: 0.2, branches: {}, script: { scenes: [] } };
     const bundle = { story: plot, replay: { endsAt: SECOND / 5 }, own: { story } };
-    expect(await sharedRecording(playbackOf({ bundle }), AS_STORY)).toMatchObject({ story, at: SECOND / 5 });
+    expect(await outgoingRun(playbackOf({ bundle })).story()).toMatchObject({ story, at: SECOND / 5 });
     expect(await storyOf({ bundle, isEdited: true })).toEqual({ origin: 5 });
-    expect(await storyOf({ bundle }, {})).toBeUndefined();
+    expect((await outgoingRun(playbackOf({ bundle })).recording()).story).toBeUndefined();
   });
 
   it.each([
-    [{}, false, true],
-    [{}, true, false],
-    [{ isEdited: true }, false, false],
-    [{ bundle: undefined }, false, false],
-  ])("with %j (masked: %s) reuses the bundle on screen: %s", async (info, masked, isReused) => {
-    const bundle = { story: { script: {} } };
-    const playback = { ...playbackOf({ bundle, ...info }), position: () => ({ origin: 10_000 }) } as Playback;
-    const result = await storyBundleOf(playback, { masked });
+    [{}, true],
+    [{ isEdited: true }, false],
+    [{ bundle: undefined }, false],
+  ])("with %j reuses the bundle on screen: %s", async (info, isReused) => {
+    const bundle = { story: { script: {}, spec: RUN.spec } };
+    const shown = playbackOf({ bundle, ...info }, { ...RUN, at: SECOND / 10 });
+    const result = await outgoingRun({ ...shown, position: () => ({ origin: 10_000 }) } as Playback).bundle();
     expect(result.ok && (result.value === bundle || result.value.own?.story.origin)).toBe(isReused || 0.01);
   });
 });
@@ -68,40 +66,31 @@ describe("a run that is shared as a story", () => {
 describe("a shared run", () => {
   const crash = { type: "crash", process: N1 };
 
-  async function linkOf(run: object) {
-    const link = await linkFragment(playbackOf({}, { ...RUN, ...run }));
-    const opened = decodeLink(link.ok ? link.value : "");
-    return opened.ok && { ...opened.value, isTrimmed: link.isTrimmed };
+  async function opened(run: object) {
+    const link = await linkOf(playbackOf({}, { ...RUN, ...run }));
+    const decoded = decodeLink(link.ok ? link.value : "");
+    return decoded.ok && { ...decoded.value, isTrimmed: link.isTrimmed };
   }
 
   it("is whole if it fits in a link", async () => {
-    const commands = [{ n: 9, at: SECOND, command: crash }];
-    expect(await linkOf({ commands })).toMatchObject({ commands, view: { tab: "log" }, isTrimmed: undefined });
+    const commands = [{ n: 9, at: 80 * SECOND, command: crash }];
+    expect(await opened({ commands })).toMatchObject({ commands, view: { tab: "log" }, isTrimmed: undefined });
   });
 
   it("loses the commands after the current position if it does not fit, unless it is a story with an end", async () => {
     const past = { n: RUN.n, at: RUN.at, command: crash };
     const later = Array.from({ length: LINK_LIMITS.commands }, (_, i) => ({ ...past, n: RUN.n + 1 + i }));
     const commands = [past, { ...past, at: RUN.at + 1 }, ...later];
-    expect(await linkOf({ commands })).toMatchObject({ commands: [past], isTrimmed: true });
+    expect(await opened({ commands })).toMatchObject({ commands: [past], isTrimmed: true });
     const story = playbackOf({ proposed: { from: 0, to: SECOND } }, { ...RUN, commands });
-    expect(await linkFragment(story, AS_STORY)).toMatchObject({ ok: false, problem: { why: "too-large" } });
+    expect(await linkOf(story, "story")).toMatchObject({ ok: false, problem: { why: "too-large" } });
   });
 
-  it("must be open", async () => {
-    const playback = playbackOf({}, null);
-    expect(await linkFragment(playback)).toMatchObject({ ok: false, problem: { why: "not-replayable" } });
-    await expect(sharedRecording(playback, {})).rejects.toThrow("no run is open");
-  });
-
-  it.each([true, false])("is masked only on request (%s)", async (masked) => {
-    const playback = playbackOf({}, RUN, { mask: () => ({ ...RUN, hash: "masked" }) });
-    expect((await sharedRecording(playback, { masked })).hash).toBe(masked ? "masked" : RUN.hash);
-  });
+  it("must be open", () => expect(linkOf(playbackOf({}, null))).rejects.toThrow("an open run"));
 
   it("has marks if a command names a message, unless marking fails", async () => {
     const commandsOf = async (commands: object[], markMessages: () => Promise<unknown>) =>
-      (await sharedRecording(playbackOf({}, { ...RUN, commands }, { markMessages }), {})).commands;
+      (await withMarks({ ...RUN, commands } as never, (task) => task({ markMessages } as never))).commands;
     const plain = [{ command: crash }];
     const dropping = [...plain, { command: { type: "drop", message: 1 } }];
     expect(await commandsOf(plain, () => Promise.resolve("marked"))).toBe(plain);

@@ -8,7 +8,8 @@ import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink, type LinkResult } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";
 import { describeFileProblem } from "../views/file-problem.ts";
-import { linkFragment, sharedRecording } from "./link.ts";
+import { outgoingRun } from "./outgoing.ts";
+import { linkOf } from "./testing.ts";
 import { bundleOfRun, openOwnStory, wholeRecording } from "./own-story.ts";
 import type { Compute } from "./playback.ts";
 import { Presentation } from "./replay/presentation.ts";
@@ -23,7 +24,6 @@ function valueOf<Value>(result: LinkResult<Value>): Value {
 }
 
 const released = (name: string) => valueOf(decodeLink(CORPUS.find((link) => link.name === name)?.address ?? ""));
-const AS_STORY = { asStory: true };
 const RUN = released("e8-raft-own");
 const STORY: Annotation = {
   title: "Our {leader} </script> outage",
@@ -117,7 +117,7 @@ describe("an annotated run", () => {
     const { title, scenes, missed } = player.state.chapter;
     expect([title[0], missed]).toEqual(["A Raft cluster", [1, 2]]);
     expect(scenes.map((scene) => scene.title[0])).toContain("You crashed n1.");
-    expect(valueOf(decodeLink(valueOf(await linkFragment(player, AS_STORY)))).story).toEqual({
+    expect(valueOf(decodeLink(valueOf(await linkOf(player, "story")))).story).toEqual({
       origin: 0,
       show: "stack",
     });
@@ -131,8 +131,8 @@ describe("an annotated run", () => {
     await player.go(0);
     const { own } = player.info().bundle ?? {};
     expect(own?.branches.futures?.length).toBeGreaterThan(0);
-    const file = valueOf(encodeFile(await sharedRecording(player, AS_STORY)));
-    for (const source of [valueOf(await linkFragment(player, AS_STORY)), file])
+    const file = valueOf(encodeFile(await outgoingRun(player).story()));
+    for (const source of [valueOf(await linkOf(player, "story")), file])
       expect(valueOf(await openOwnStory(source, compute)).own).toEqual(own);
   });
 
@@ -143,7 +143,7 @@ describe("an annotated run", () => {
       );
     const captions = Array.from({ length: 50 }, (_, i) => ({ at: i / 100, heading: "A", note: noise(i) }));
     const player = await presentation({ ...RUN, story: { captions } });
-    expect(await linkFragment(player, AS_STORY)).toMatchObject({ ok: false, problem: { why: "too-large" } });
+    expect(await linkOf(player, "story")).toMatchObject({ ok: false, problem: { why: "too-large" } });
     expect(await encodeLink(RUN)).toMatchObject({ ok: true });
   });
 });

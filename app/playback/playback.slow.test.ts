@@ -6,12 +6,12 @@ import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { decodeLink } from "../shared/link/link.ts";
-import { linkFragment } from "./link.ts";
+import { outgoingRun } from "./outgoing.ts";
 import { LivePlayer } from "./live/live-player.ts";
 import { crashLeader, type Playback } from "./playback.ts";
 import { Presentation } from "./replay/presentation.ts";
 import { ReplayPlayer } from "./replay/replay-player.ts";
-import { computeInPage } from "./testing.ts";
+import { computeInPage, linkOf } from "./testing.ts";
 import { kindOf } from "./branching.ts";
 
 /** A time in each story at which it has a leader or primary, and before any of its faults. */
@@ -110,7 +110,7 @@ describe.each(Object.entries(STORIES))("%s", (id, calmAt) => {
       crashLeader(playback);
       await vi.waitFor(() => expect(playback.info().isEdited).toBe(true));
       expect(playback.view().leader.id).toBeNull();
-      const fragment = await linkFragment(playback);
+      const fragment = await linkOf(playback);
       const link = fragment.ok ? decodeLink(`#${fragment.value}`) : fragment;
       expect(link).toMatchObject({
         value: { view: { story: id }, commands: expect.arrayContaining([expect.objectContaining({ command: crash })]) },
@@ -143,7 +143,7 @@ describe.each(Object.entries(STORIES))("%s", (id, calmAt) => {
 
     it("gives a replay for export", async () => {
       const playback = await openAt(open);
-      const replay = await playback.replay({ from: 0, to: calmAt });
+      const { replay } = await outgoingRun(playback).scenes({ from: 0, to: calmAt });
       expect(replay.servers.map((server) => server.id)).toContain(playback.view().leader.id);
     });
 

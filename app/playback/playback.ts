@@ -48,8 +48,6 @@ export interface Playback extends Branching {
   dispatch(command: Command): Promise<CommandRefusal | null>;
   /** Everything that is needed to reproduce the run up to the current position. Null until a run has opened. */
   recording(): Promise<RunRecording | null>;
-  /** A replay that covers at least this span. The span and the replay count from the origin. */
-  replay(span: TimeSpan): Promise<Replay>;
   /** Runs a computation on the engine. If it fails, the run is not affected. */
   compute<Result>(task: (engine: Required<Coordinator>) => Promise<Result>): Promise<Result>;
   /** Tells the user that a feature could not be loaded or run. */
@@ -135,6 +133,7 @@ export interface StoryBundle {
 
 export interface Narration {
   readonly script: StoryScript;
+  readonly replay: Replay;
   readonly chapter: Chapter;
   /** The index in the script of the scene on screen. */
   readonly scene: number;

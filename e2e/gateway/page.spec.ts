@@ -68,7 +68,7 @@ test("a lock survives a leader crash; seeking back asks first, disconnects progr
   await expect(() => new TestGrpcClient(follower).call("KV/Range", { key, serializable: true })).toPass();
 });
 
-test("time advances without frames; a shared run warns, masks values, and replays without a socket", async ({
+test("time advances without frames; a shared run masks values, and replays without a socket", async ({
   page,
   gateway,
 }) => {
@@ -84,10 +84,7 @@ test("time advances without frames; a shared run warns, masks values, and replay
   await page.getByRole("button", { name: "Share" }).first().click();
   const dialog = page.getByRole("dialog");
   const field = dialog.getByRole("textbox", { name: "Link", exact: true });
-  await expect(dialog).toContainText("including passwords");
-  expect(bodyOf(await field.inputValue())).toContain("hunter2");
-  await dialog.getByRole("checkbox", { name: "Mask values and passwords" }).check();
-  await expect.poll(async () => bodyOf(await field.inputValue())).toContain("******0");
+  expect(bodyOf(await field.inputValue())).toContain("******0");
   const link = await field.inputValue();
   expect(bodyOf(link)).not.toContain("hunter2");
   expect(link).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/#s=1\./);
@@ -99,7 +96,7 @@ test("time advances without frames; a shared run warns, masks values, and replay
   await expectLoadedHash(page, hashIn(link));
 });
 
-test("the Embed dialog keeps its masking ticked, and its snippet has no values", async ({ page, gateway }) => {
+test("the Embed dialog masks its snippet, unless the checkbox is cleared", async ({ page, gateway }) => {
   await new TestGrpcClient(gateway.endpoints[0] ?? "").call("KV/Put", { key: "pin", value: "hunter2" });
   await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");
@@ -107,12 +104,12 @@ test("the Embed dialog keeps its masking ticked, and its snippet has no values",
   await dialog.getByRole("radio", { name: "the code" }).check();
   const body = async () =>
     bodyOf(`#s=${/ s="([^"]+)"/.exec(await dialog.getByLabel("Code to paste").inputValue())?.[1]}`);
-  expect(await body()).toContain("hunter2");
-  const mask = dialog.getByRole("checkbox", { name: "Mask values and passwords" });
-  await mask.check();
-  await expect.poll(body).toContain("******0");
+  expect(await body()).toContain("******0");
   expect(await body()).not.toContain("hunter2");
-  await expect(mask).toBeChecked();
+  const mask = dialog.getByRole("checkbox", { name: "Mask secrets" });
+  await mask.uncheck();
+  await expect.poll(body).toContain("hunter2");
+  await expect(mask).not.toBeChecked();
 });
 
 test("a restarted program does not inherit the fault on its old card", async ({ page, gateway }) => {

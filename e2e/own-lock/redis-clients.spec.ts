@@ -23,6 +23,5 @@ test("node-redis locks get their diagnoses, and a link keeps the version of redl
   await page.goto("about:blank");
   await page.goto(link);
   await expect(version).toHaveValue("4", SEARCH);
-  await page.getByRole("button", { name: "Share" }).first().click();
-  await expect(page.getByRole("dialog", { name: "Share" })).toContainText("seems to contain a password");
+  await expect(editor(page)).toContainText('password: "masked-1"');
 });

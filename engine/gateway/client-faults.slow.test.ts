@@ -1,12 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { bytesOf } from "../harness/gateway/client.ts";
 import { headless, lease, replayed } from "../harness/gateway/test-session.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { CODES } from "../systems/etcd/core/api/errors.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
-import { maskedRun } from "./masked-run.ts";
+import { maskedRun } from "../node/report.ts";
 
 type Test = Awaited<ReturnType<typeof headless>>;
 
@@ -202,7 +201,7 @@ describe("with a holder and two waiters", () => {
 
   it("a masked run expires the same lease", async () => {
     const { record } = (await queue("at 1s, expire the lease of the holder")).run;
-    expect(maskedRun(ALL_SYSTEMS, record).hash).toBe(record.hash);
+    expect(maskedRun(record).hash).toBe(record.hash);
   });
 });
 

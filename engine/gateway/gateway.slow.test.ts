@@ -13,7 +13,7 @@ import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
 import { create, decode, type Descriptor, encode, type ProtoField } from "../systems/etcd/core/api/proto.ts";
 import type { EtcdView } from "../systems/etcd/view.ts";
 import { applyPart } from "../trace/part.ts";
-import { maskedRun } from "./masked-run.ts";
+import { maskedRun } from "../node/report.ts";
 
 /** A gateway session on an interactive `Run`, as the page uses it. */
 class Bench extends TestSession<Run> {
@@ -113,7 +113,7 @@ it("masks preserve length and equality: comparisons and logins are unchanged, bu
   await bench.ask(1, "Auth/AuthEnable", {});
   const login = await bench.ask(1, "Auth/Authenticate", { name: "root", password: "secret-密" });
   await bench.ask(1, "KV/Put", { key: "as root" }, decode(m.AuthenticateResponse, toArray(login)).token);
-  const masked = maskedRun(ALL_SYSTEMS, bench.recording);
+  const masked = maskedRun(bench.recording);
   const run = replayed(masked);
   expect(JSON.stringify(masked)).not.toContain("secret");
   expect([run.hash, masked.n]).toEqual([masked.hash, bench.recording.n]);

@@ -160,7 +160,7 @@ it("the library reports events under their standard names and their aliases", as
 
 it("a run file written in chunks has the same text", async () => {
   const { record } = (await headless()).run;
-  expect([...runFilePieces(record, false)].join("")).toBe(runFileOf({ ...record, view: { speed: 1 } }));
+  expect([...runFilePieces(record)].join("")).toBe(runFileOf(record));
 });
 
 describe("client identity", () => {

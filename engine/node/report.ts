@@ -3,9 +3,10 @@ import { deflateRawSync } from "node:zlib";
 import type { Injection, LockLoss, Report } from "../../bin/etcd.mjs";
 import { SECOND } from "../base/units.ts";
 import type { HeadlessRun } from "../gateway/headless-run.ts";
-import { maskedRun } from "../gateway/masked-run.ts";
 import type { FaultNotice, RunNotice } from "../gateway/notices.ts";
 import { RecordLimit } from "../gateway/record-limit.ts";
+import { prepareRun } from "../mask/prepare.ts";
+import { maskProblemText } from "../mask/result.ts";
 import { invariantsOf } from "../scenario/invariants.ts";
 import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../scenario/run-file.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
@@ -66,29 +67,37 @@ function violationOf({ violation, injector }: HeadlessRun): string | null {
 }
 
 /** The text of a run file in pieces, so that a large one is never in memory twice. */
-export function* runFilePieces(run: RunToShare, masked: boolean): Generator<string> {
-  const shared = sharedRun(run, masked);
-  const [head, tail] = runFileOf({ ...shared, commands: [] }).split(/"commands": ?\[\]/);
+export function* runFilePieces(run: RunToShare): Generator<string> {
+  const [head, tail] = runFileOf({ ...run, commands: [] }).split(/"commands": ?\[\]/);
   yield `${head}"commands":[`;
-  for (const [i, recorded] of shared.commands.entries()) yield (i === 0 ? "" : ",") + JSON.stringify(recorded);
+  for (const [i, recorded] of run.commands.entries()) yield (i === 0 ? "" : ",") + JSON.stringify(recorded);
   yield `]${tail}`;
 }
 
-function sharedRun(run: RunToShare, masked = false): RunToShare {
-  return { ...(masked ? maskedRun(ALL_SYSTEMS, run) : run), view: { speed: 1 }, story: run.story };
+export const unmaskedRun = (run: RunToShare): RunToShare => ({ ...run, view: { speed: 1 } });
+
+export class NotMaskable extends Error {}
+
+export function maskedRun(run: RunToShare): RunToShare {
+  const prepared = prepareRun(ALL_SYSTEMS, unmaskedRun(run));
+  if (prepared.ok) return prepared.run;
+  throw new NotMaskable(maskProblemText(prepared.problem)[0]);
 }
 
-export function replaysOf(run: RunToShare): Pick<Report, "runFile" | "link"> {
-  return {
-    runFile: (options) => runFileOf(sharedRun(run, options?.masked)),
-    link(page, options) {
-      // The estimate is an upper bound, so only twice the limit is certain not to fit.
-      const bound = new RecordLimit({ ...LINK_LIMITS, bytes: 2 * LINK_LIMITS.bytes });
-      if (run.n > LINK_LIMITS.events || !run.commands.every(({ command }) => bound.admit(command))) return null;
-      const json = Buffer.from(JSON.stringify(bodyOf(sharedRun(run, options?.masked))));
-      const packed = json.length > LINK_LIMITS.bytes ? null : deflateRawSync(json);
-      if (packed === null || packed.length > LINK_BYTES_MAX) return null;
-      return new URL(`#s=1.${packed.toString("base64url")}`, page).href;
-    },
-  };
+/** Null if the run is too large for a link. */
+export function linkOf(run: RunToShare, page: string): string | null {
+  // The estimate is an upper bound, so only twice the limit is certain not to fit.
+  const bound = new RecordLimit({ ...LINK_LIMITS, bytes: 2 * LINK_LIMITS.bytes });
+  if (run.n > LINK_LIMITS.events || !run.commands.every(({ command }) => bound.admit(command))) return null;
+  const json = Buffer.from(JSON.stringify(bodyOf(run)));
+  const packed = json.length > LINK_LIMITS.bytes ? null : deflateRawSync(json);
+  if (packed === null || packed.length > LINK_BYTES_MAX) return null;
+  return new URL(`#s=1.${packed.toString("base64url")}`, page).href;
+}
+
+function replaysOf(record: RunToShare): Pick<Report, "runFile" | "link"> {
+  let masked: RunToShare | undefined;
+  const shared = (options?: { readonly masked?: boolean }): RunToShare =>
+    options?.masked === false ? unmaskedRun(record) : (masked ??= maskedRun(record));
+  return { runFile: (options) => runFileOf(shared(options)), link: (page, options) => linkOf(shared(options), page) };
 }

@@ -1,11 +1,11 @@
-/** Saves a finished run as a link or a run file, as `--page`, `--out` and `--mask` ask. */
+/** Saves a finished run as a link or a run file, as `--page`, `--out` and `--no-mask` ask. */
 import { createWriteStream, mkdtempSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
-import { replaysOf, runFilePieces } from "./report.ts";
+import { linkOf, maskedRun, NotMaskable, runFilePieces, unmaskedRun } from "./report.ts";
 import { reasonOf } from "./text-file.ts";
 
 export interface SaveFlags {
@@ -21,19 +21,22 @@ export interface Saved {
 
 export async function saveRun(
   record: RunToShare,
-  { page, out, mask: masked = false }: SaveFlags,
+  { page, out, mask = true }: SaveFlags,
   warn: (problem: string) => void,
 ): Promise<Saved> {
   let link: string | null = null;
   try {
-    link = page === undefined ? null : replaysOf(record).link(page, { masked });
+    const run = mask ? maskedRun(record) : unmaskedRun(record);
+    link = page === undefined ? null : linkOf(run, page);
     if (link === null && page !== undefined) warn("the run is too long for a link");
     if (link !== null && out === undefined) return { runFile: null, link };
     const runFile = resolve(out ?? temporaryRunFile());
-    await pipeline(runFilePieces(record, masked), createWriteStream(runFile, { mode: 0o600 }));
+    await pipeline(runFilePieces(run), createWriteStream(runFile, { mode: 0o600 }));
     return { runFile, link };
   } catch (error) {
-    warn(`the run was not saved: ${reasonOf(error)}`);
+    const reason =
+      error instanceof NotMaskable ? `${error.message} --no-mask saves it with its secrets.` : reasonOf(error);
+    warn(`the run was not saved: ${reason}`);
     return { runFile: null, link };
   }
 }

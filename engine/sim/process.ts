@@ -165,6 +165,8 @@ export interface Env {
   readonly out: Out;
   /** From the process's spec. Read it with `predates`. */
   readonly engine?: number;
+  /** Set while a run is masked. It receives what the process takes for a password, which is no event of the trace. */
+  readonly onPassword?: (password: string) => void;
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * The worker API for links and stories. The first page's bundle omits it, since the first election does not need it.
  */
-import { maskedRun } from "../gateway/masked-run.ts";
+import { hasSecrets, prepareRun } from "../mask/prepare.ts";
 import { markMessages } from "../scenario/marks.ts";
 import { divergesOnThisRuntime } from "../scenario/other-runtime.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
@@ -15,7 +15,8 @@ import type { ExtendedApi } from "./protocol.ts";
 export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
   return {
     markMessages: async (spec, commands) => markMessages(registry, spec, commands),
-    mask: async (run) => maskedRun(registry, run),
+    prepareRun: async (run) => prepareRun(registry, run),
+    hasSecrets: async (run) => hasSecrets(registry, run),
     divergesOnThisRuntime: async (run) => divergesOnThisRuntime(registry, run),
     rerunCommands: async (request) => rerunCommands(registry, request),
     recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),

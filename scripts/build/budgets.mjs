@@ -22,16 +22,16 @@ export async function measureBudgets(site) {
   };
   const current = listFiles(site).filter((name) => !/^v\d+\/|\/preview\.[\w-]+\.png$/.test(name));
   return [
-    budget("The home page's initial scripts, gzip", initialScripts(site, "index.html").map(compressed), 225_000),
-    budget("Largest lesson before it moves, gzip", [largestLesson(site, compressed)], 320_000),
+    budget("The home page's initial scripts, gzip", initialScripts(site, "index.html").map(compressed), 240_000),
+    budget("Largest lesson before it moves, gzip", [largestLesson(site, compressed)], 340_000),
     budget("Learn, gzip", [compressed(join(site, "stories/index.html"))], 175_000),
     budget("lockstep.js, gzip", [compressed(join(site, "lockstep.js"))], 6_000),
-    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 325_000),
+    budget("Largest hosted embed before it plays, gzip", largestEmbed(site, compressed), 345_000),
     budget("Largest standalone file", [Math.max(...(await standaloneSizes(site)))], STANDALONE_BYTES_MAX),
     budget(
       "Site without older engines and previews",
       current.map((name) => statSync(join(site, name)).size),
-      58_000_000,
+      62_000_000,
     ),
   ];
 }

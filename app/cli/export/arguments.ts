@@ -2,6 +2,7 @@
 import { statSync } from "node:fs";
 import { extname } from "node:path";
 import { oneOf, readArguments } from "../../../engine/node/arguments.ts";
+import { keepSecrets } from "./source.ts";
 
 export const helpOf = (command: string): string => `Usage: ${command} SOURCE FILE [options]
        ${command} [SOURCE…] DIR/ [options]
@@ -18,6 +19,9 @@ The last argument selects the output:
   FILE.gif         an animation; in a clone, npm run picture also writes FILE.webm and FILE.mp4
   DIR/             a kit: the files that a site needs for several embeds.
                    Without a SOURCE, the kit plays any link or story file.
+
+For any output:
+  --no-mask        keep passwords, and the values of real clients (default: --mask)
 
 For a file:
   --lang L         en or zh-CN (default: en)
@@ -56,6 +60,7 @@ const OPTIONS = {
   url: TEXT,
   all: { type: "boolean" },
   force: { type: "boolean" },
+  mask: { type: "boolean", negatable: true },
   help: { type: "boolean", short: "h" },
 } as const;
 /** Other tools name their output with one of these flags. */
@@ -101,23 +106,25 @@ export function parseRequest(args: string[], command: string) {
   if (sources.length === 0 && !/[/\\]$/.test(out))
     throw new Error(`Give a SOURCE and an output, such as: ${command} figure-8 story.html. See ${command} --help.`);
   const kind = kindOf(out);
-  const stray = Object.keys(values).find((name) => !ALLOWED[kind].includes(name));
+  const stray = Object.keys(values).find((name) => name !== "mask" && !ALLOWED[kind].includes(name));
   if (stray !== undefined)
     throw new Error(
       `--${stray} does not apply to ${kind === "kit" ? "a kit" : kind}, which takes --${ALLOWED[kind].join(", --")}.`,
     );
+  const secrets = values.mask === false ? { prepare: keepSecrets } : {};
   if (kind === "kit") {
     const { url, force = false, all = sources.length === 0 } = values;
-    return { kind, sources, out, url, all, force };
+    return { kind, sources, ...secrets, out, url, all, force };
   }
   const [source = ""] = sources;
   if (sources.length > 1)
     throw new Error(`${out} takes one SOURCE, but ${sources.length} were given. For several, name a folder: DIR/.`);
   const lang = oneOf("--lang", values.lang?.replace(/^zh$/, "zh-CN") ?? "en", ["en", "zh-CN"]);
-  if (kind === ".html") return { kind, source, out, lang };
+  if (kind === ".html") return { kind, source, ...secrets, out, lang };
   return {
     kind,
     source,
+    ...secrets,
     out,
     lang,
     still: kind === ".svg" || kind === ".png",

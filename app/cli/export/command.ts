@@ -49,7 +49,7 @@ async function carryOut(request: Request, host: ExportHost): Promise<string> {
   const content =
     request.kind === ".html"
       ? await standalonePage(
-          await bundleOf(await readSource(request.source), request.lang),
+          await bundleOf(await readSource(request.source, request.prepare), request.lang),
           request.lang,
           playerFilesOf(host.readSite),
         )

@@ -6,9 +6,10 @@ import { attributesOfLink } from "../../features/share/embed/opening.ts";
 import { attributesText, type EmbedAttributes } from "../../features/share/embed/snippets.ts";
 import { escapeXml } from "../../shared/draw/svg.ts";
 import { unpackFragment } from "../../shared/link/fragment.ts";
+import { packLink } from "../../shared/link/link.ts";
 import { parsePlayerFile, type ReadPlayerFile } from "../../shared/player/files.ts";
 import { assembleKit, digestOf, jsonFile } from "../../shared/player/kit.ts";
-import { RUN_FILE_FORM } from "../../../engine/index.ts";
+import { bodyOf, RUN_FILE_FORM } from "../../../engine/index.ts";
 import { systemsOfStory } from "../../../engine/outcomes.ts";
 import type { KitRequest } from "./arguments.ts";
 import { digestAt, readRecord, updateFolder } from "./kit-folder.ts";
@@ -33,7 +34,9 @@ type AddFile = (origin: Origin, content: Uint8Array) => EmbedAttributes;
 /** @returns what was written, and the markup to paste */
 export async function writeKit(request: KitRequest, readSite: ReadSite): Promise<string> {
   const { out, force } = request;
-  const sources = await Promise.all([...new Set(request.sources)].map(readAnySource));
+  const sources = await Promise.all(
+    [...new Set(request.sources)].map((given) => readAnySource(given, request.prepare)),
+  );
   // Replaying finds mistakes that parsing cannot, such as a highlight of a server that the run does not have.
   await Promise.all(
     sources.flatMap((source) => ("run" in source && playsAsStory(source) ? bundleOf(source, "en") : [])),
@@ -46,7 +49,7 @@ export async function writeKit(request: KitRequest, readSite: ReadSite): Promise
     ownFiles.set(name, content);
     return { src: base + encodeURIComponent(name) };
   };
-  const embeds = sources.flatMap((source) => embedsOf(source, addFile));
+  const embeds = (await Promise.all(sources.map(withMaskedBody))).flatMap((source) => embedsOf(source, addFile));
   const posters = await Promise.all(
     embeds
       .flatMap(({ named }) => (named.story === undefined ? [] : posterPaths(named.story)))
@@ -80,11 +83,24 @@ function playsAsStory({ kind, run }: RunSource): boolean {
   return kind === "file" || run.story !== undefined || run.at > (run.spec.config.lab?.warmUp ?? 0);
 }
 
-function embedsOf(source: AnySource, addFile: AddFile): Embed[] {
+/** The link or the file's content that the kit gets in the place of the given one. */
+type KitSource = AnySource & { readonly maskedLink?: string; readonly maskedFile?: Uint8Array };
+
+async function withMaskedBody(source: AnySource): Promise<KitSource> {
+  if (!("run" in source) || !source.isMasked) return source;
+  // Another release's run is still that release's, so that it opens by its commands' times.
+  const body = { ...bodyOf(source.run), v: source.run.version };
+  if (source.kind === "file") return { ...source, maskedFile: jsonFile({ lockstep: RUN_FILE_FORM, ...body }) };
+  const link = await packLink(body);
+  if (!link.ok) throw new Error("With its masks, the run is too large for a link. Export its run file.");
+  return { ...source, maskedLink: `#${link.value}` };
+}
+
+function embedsOf(source: KitSource, addFile: AddFile): Embed[] {
   if ("named" in source) return [{ named: source.named }];
   if (source.kind === "challenge") return [{ named: addFile(source.origin, source.handout) }];
-  if (source.kind === "file") return [{ named: addFile(source, readFileSync(source.given)) }];
-  const found = unpackFragment(source.given);
+  if (source.kind === "file") return [{ named: addFile(source, source.maskedFile ?? readFileSync(source.given)) }];
+  const found = unpackFragment(source.maskedLink ?? source.given);
   if (found.is !== "whole") throw new Error(`${source.given} is not a whole link.`);
   const live = { named: attributesOfLink(found.link), comment: "The link as a live sandbox, at its shared moment" };
   if (!playsAsStory(source)) return [live];

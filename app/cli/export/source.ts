@@ -16,7 +16,8 @@ import { decodeLink, type LinkResult, type SharedRun } from "../../shared/link/l
 import { decodeFile, isChallengeFile } from "../../shared/link/run-file.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import type { BreakChallenge } from "../../../engine/challenge.ts";
-import { type Coordinator, FILE_LIMITS, present } from "../../../engine/index.ts";
+import { type Coordinator, FILE_LIMITS, maskProblemText, present } from "../../../engine/index.ts";
+import { prepareRun } from "../../../engine/mask/prepare.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { createExtendedApi } from "../../../engine/worker/extended-api.ts";
@@ -31,7 +32,25 @@ export interface Origin {
 export interface RunSource extends Origin {
   readonly run: SharedRun;
   readonly isApproximate: boolean;
+  /** The run differs from the given link or file, because its secrets are masked. */
+  readonly isMasked: boolean;
 }
+
+/** Returns the run that may leave. Throws an error with a message for the user. */
+export type PrepareRun = (run: SharedRun, origin: Origin) => SharedRun;
+
+export const keepSecrets: PrepareRun = (run) => run;
+
+const maskSecrets: PrepareRun = (run, origin) => {
+  const prepared = prepareRun(ALL_SYSTEMS, run);
+  if (!prepared.ok)
+    throw new Error(
+      `${shownName(origin)}: ${maskProblemText(prepared.problem)[0]} --no-mask exports it with its secrets.`,
+    );
+  if (prepared.masked.length > 0)
+    process.stderr.write(`The ${origin.kind} has secrets, which are masked in the output.\n`);
+  return prepared.run;
+};
 
 /** A challenge of the course has an id. An author's has a handout, which is its file without the solution. */
 type ChallengeSource = { readonly kind: "challenge"; readonly story: BreakChallenge["plot"] } & (
@@ -47,12 +66,12 @@ const SHOWN_LENGTH = 80;
 const compute: Compute = (task) => task(createExtendedApi(ALL_SYSTEMS) as Required<Coordinator>);
 
 /** Throws an error with a message for the user. */
-export async function readAnySource(given: string): Promise<AnySource> {
+export async function readAnySource(given: string, prepare: PrepareRun = maskSecrets): Promise<AnySource> {
   const size = storyNamed(given) === undefined ? sizeOfFile(given) : null;
-  if (size !== null) return await readFile({ kind: "file", given }, size);
+  if (size !== null) return await readFile({ kind: "file", given }, size, prepare);
   const origin = { kind: "link", given } as const;
   if (isChallengeLink(given)) return challengeSource(challengeIn(given), origin);
-  if (isLink(given)) return await runSource(decodeLink(given), origin);
+  if (isLink(given)) return await runSource(decodeLink(given), origin, prepare);
   const page = pageNamed(given);
   const challenge = page.get("challenge");
   const source = challenge === null ? builtInSource(page) : challengeSource(builtIn(challenge), origin);
@@ -60,30 +79,35 @@ export async function readAnySource(given: string): Promise<AnySource> {
   throw new Error(`SOURCE "${given.slice(0, SHOWN_LENGTH)}" is not a story id, a link or an existing file.`);
 }
 
-export async function readSource(given: string): Promise<Source> {
-  const source = await readAnySource(given);
+export async function readSource(given: string, prepare?: PrepareRun): Promise<Source> {
+  const source = await readAnySource(given, prepare);
   if (source.kind !== "challenge" && source.kind !== "sandbox") return source;
   throw new Error(`A ${source.kind} needs a folder, because only a kit can hold it. Name one, such as lockstep/.`);
 }
 
-async function readFile(origin: Origin, size: number): Promise<AnySource> {
+async function readFile(origin: Origin, size: number, prepare: PrepareRun): Promise<AnySource> {
   if (/\.[cm]?[jt]s$/i.test(origin.given))
     throw new Error(
       `${origin.given} is a program, not a run. Open it in the editor, and export its link or run file from Share.`,
     );
   if (size > FILE_LIMITS.bytes)
-    return await runSource({ ok: false, problem: { why: "too-large", of: "bytes", limit: FILE_LIMITS.bytes } }, origin);
+    return await runSource(
+      { ok: false, problem: { why: "too-large", of: "bytes", limit: FILE_LIMITS.bytes } },
+      origin,
+      prepare,
+    );
   const file = new Blob([readFileSync(origin.given)]);
   if (await isChallengeFile(file)) return challengeSource(await readChallengeFile(file), origin);
-  return await runSource(await decodeFile(file), origin);
+  return await runSource(await decodeFile(file), origin, prepare);
 }
 
-async function runSource(result: LinkResult<SharedRun>, origin: Origin): Promise<RunSource> {
-  const run = valueOf(result, origin);
+async function runSource(result: LinkResult<SharedRun>, origin: Origin, prepare: PrepareRun): Promise<RunSource> {
+  const given = valueOf(result, origin);
+  const run = prepare(given, origin);
   const isApproximate = await needsApproximateReplay(run, compute);
   if (isApproximate)
     process.stderr.write(`The ${origin.kind} is from another release, so the run may end differently here.\n`);
-  return { ...origin, run, isApproximate };
+  return { ...origin, run, isApproximate, isMasked: run !== given };
 }
 
 function challengeSource(result: LinkResult<NamedChallenge>, origin: Origin): ChallengeSource {

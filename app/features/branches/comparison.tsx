@@ -2,6 +2,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { type Both, both, MS } from "../../../engine/index.ts";
 import type { ForkComparison } from "../../../engine/replay.ts";
+import { usePlayback } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
@@ -13,6 +14,7 @@ import { factsAt } from "./difference.ts";
 import { rowsOf } from "./forked-lanes.ts";
 import { type ComparisonData, comparisonImages, comparisonOf } from "./images.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
+import { maskedComparison } from "./use-comparison.ts";
 
 interface Props {
   /** Undefined while the branches are being simulated. */
@@ -54,6 +56,8 @@ const WIDTH_MAX = 900;
 function ComparisonImage({ comparison, names, children }: ComparisonViewProps) {
   const { fork, difference, strings } = comparison;
   const theme = useResolvedTheme();
+  const playback = usePlayback();
+  const [problem, setProblem] = useState<string>();
   const [ref, size] = useSize();
   const [back, setBack] = useState(0);
   const width = Math.min(WIDTH_MAX, size?.width || WIDTH_MAX);
@@ -64,8 +68,12 @@ function ComparisonImage({ comparison, names, children }: ComparisonViewProps) {
     const all = factsAt(fork, side, at, difference.about, strings);
     return `${name}: ${all.map((one) => [one.name, one.is, one.remark].filter(Boolean).join(", ")).join("; ")}.`;
   }).join(" ");
-  const save = async (as: "svg" | "png"): Promise<void> =>
-    saveFile(await imageBlob(comparisonImages(comparison, names, theme, WIDTH_MAX).whole(at), as), `two-futures.${as}`);
+  const save = async (as: "svg" | "png"): Promise<void> => {
+    const masked = await maskedComparison(playback, fork, names);
+    const image = comparisonImages(comparisonOf(masked.fork, strings), masked.names, theme, WIDTH_MAX).whole(at);
+    saveFile(await imageBlob(image, as), `two-futures.${as}`);
+  };
+  const saveAs = (as: "svg" | "png") => () => void save(as).catch((error: Error) => setProblem(error.message));
   const { left, right } = images.margins;
   return (
     <>
@@ -84,12 +92,13 @@ function ComparisonImage({ comparison, names, children }: ComparisonViewProps) {
       <div className={css["ways"]}>
         {children}
         <b>{formatTime(strings, at)}</b>
-        <Button look="quiet" onClick={() => void save("svg")}>
+        <Button look="quiet" onClick={saveAs("svg")}>
           ↓ SVG
         </Button>
-        <Button look="quiet" onClick={() => void save("png")}>
+        <Button look="quiet" onClick={saveAs("png")}>
           ↓ PNG
         </Button>
+        {problem && <span role="alert">{problem}</span>}
       </div>
     </>
   );

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useRef } from "react";
 import { useMessages } from "../../i18n/store.ts";
 import type { ComparedRuns } from "../../playback/branching.ts";
+import { withMasks } from "../../playback/outgoing.ts";
 import { useReturnFocus } from "../../shared/ui/focus.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
@@ -56,9 +57,10 @@ function namedRuns({ runs: [one, other], labels }: ComparedRuns, strings: Branch
 function SandboxLink({ compared, strings }: { readonly compared: ComparedRuns; readonly strings: BranchStrings }) {
   const playback = usePlayback();
   const link = useAsync(
-    useCallback(() => {
+    useCallback(async () => {
       const [one, other] = namedRuns(compared, strings);
-      return encodeLink({ ...one, futures: [other], view: { story: playback.info().view.story, compared: 0 } });
+      const { run } = await withMasks({ ...one, futures: [other] }, (task) => playback.compute(task));
+      return await encodeLink({ ...run, view: { story: playback.info().view.story, compared: 0 } });
     }, [playback, compared, strings]),
   );
   if (link === undefined || link instanceof Error || !link.ok) return null;

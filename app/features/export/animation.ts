@@ -1,7 +1,7 @@
-/** Renders part of a playback as a GIF, WebM or MP4 file, in the browser. */
+/** Renders part of a run as a GIF, WebM or MP4 file, in the browser. */
 import type { TimeSpan } from "../../../engine/replay.ts";
 import { yieldToEventLoop } from "../../playback/engine/engine.ts";
-import type { Playback } from "../../playback/playback.ts";
+import type { OutgoingRun } from "../../playback/outgoing.ts";
 import { paintImage } from "./image.ts";
 import { captureSpan } from "./capture.ts";
 import { framesOf, type LazyFrame, VIDEO_FRAMES_A_SECOND } from "./clip.ts";
@@ -17,14 +17,14 @@ export interface AnimationRequest extends TimeSpan {
 
 /** @param onProgress receives the progress from 0 to 1, and cancels the export by throwing */
 export async function animationOf(
-  playback: Playback,
+  run: OutgoingRun,
   { as, seconds, ...span }: AnimationRequest,
   appearance: Appearance,
   onProgress: (part: number) => void,
 ): Promise<Blob> {
   const perSecond = as === "gif" ? GIF_FRAMES_A_SECOND : VIDEO_FRAMES_A_SECOND;
   const width = WIDTHS[as];
-  const clip = await captureSpan(playback, span, appearance.lang, seconds);
+  const clip = await captureSpan(run, span, appearance.lang, seconds);
   const frames = framesOf(clip, span, appearance, { seconds, perSecond });
   let done = 0;
   const paint = async (frame: LazyFrame): Promise<CanvasRenderingContext2D> => {

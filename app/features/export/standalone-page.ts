@@ -9,7 +9,7 @@ import { packText } from "../../shared/player/packed.ts";
 import { playerPage } from "../../shared/player/page.ts";
 
 /** A file that would be larger leaves out its replay, and simulates the run when it is opened. */
-export const STANDALONE_BYTES_MAX = 1_400_000;
+export const STANDALONE_BYTES_MAX = 1_500_000;
 const BYTES_MAX_WITH_PROGRAM = 2_000_000;
 
 export async function standalonePage(bundle: StoryBundle, lang: Lang, read: ReadPlayerFile): Promise<string> {

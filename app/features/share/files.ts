@@ -1,7 +1,8 @@
 /** The files that hold a whole run or story. Each function throws an error whose message is for the user. */
 import type { Lang } from "../../i18n/lang.ts";
-import { type SharedRecording, storyBundleOf } from "../../playback/link.ts";
-import type { Playback, RunInfo } from "../../playback/playback.ts";
+import { withMarks } from "../../playback/link.ts";
+import type { OutgoingRun, SharedRecording } from "../../playback/outgoing.ts";
+import type { Compute, RunInfo } from "../../playback/playback.ts";
 import { encodeFile } from "../../shared/link/run-file.ts";
 import { MESSAGES } from "./messages.ts";
 
@@ -23,17 +24,14 @@ export function fileNameOf(info: RunInfo): string {
   );
 }
 
-export function runFile(run: SharedRecording, lang: Lang): Blob {
-  const file = encodeFile(run);
+export async function runFile(run: SharedRecording, compute: Compute, lang: Lang): Promise<Blob> {
+  const file = encodeFile(await withMarks(run, compute));
   if (!file.ok) throw new Error(MESSAGES[lang].tooLong);
   return file.value;
 }
 
-export async function htmlFile(
-  playback: Playback,
-  { lang, masked = false }: { readonly lang: Lang; readonly masked?: boolean },
-): Promise<Blob> {
-  const bundle = await storyBundleOf(playback, { masked });
+export async function htmlFile(run: OutgoingRun, lang: Lang): Promise<Blob> {
+  const bundle = await run.bundle();
   if (!bundle.ok) throw new Error("detail" in bundle.problem ? bundle.problem.detail : MESSAGES[lang].notStarted);
   return await (await import("../export/standalone.ts")).standaloneHtml(bundle.value, { lang });
 }

@@ -8,7 +8,6 @@ export const MESSAGES = defineMessages({
       "The link below contains the seed, the settings, every action and the current time. It opens the same run in the sandbox.",
     hasSource:
       "Links, embeds and files of this run contain the program’s source code, which anyone who gets them can read.",
-    hasPassword: "The code seems to contain a password. Remove it before you share: the simulated servers need none.",
     otherSource:
       "The shared code differs from the code in the editor. Your latest edit has not run, so this is the last program that did.",
     link: "Link",
@@ -37,10 +36,15 @@ export const MESSAGES = defineMessages({
     noClipboard: "The clipboard is not available here. Copy the selected text with the keyboard.",
     recordFull: (time: string) =>
       `The recording filled up at ${time}. Links, run files, traces and images of the run end there; only a screenshot shows the present.`,
-    hasSecrets: "This run contains everything that your clients sent, including passwords.",
-    mask: "Mask values and passwords",
-    maskEffect:
-      "Lengths and equality are kept, so the run still replays. Keys, names, the console and screenshots are not masked. Other branches are left out.",
+    mask: "Mask secrets",
+    masked: {
+      clients: "Your clients’ values and passwords get masks of the same length. Keys and names stay.",
+      console: "Passwords that were typed become masked-1, masked-2 and so on, with which a reader can log in.",
+      program: "Credentials in the shared code become masked-1, masked-2 and so on. Your own copy stays as it is.",
+    },
+    unmasked: "Anyone who gets a link, a file or an image can read this run’s secrets.",
+    notMaskable: (why: string) => `${why} Nothing can be shared unless you clear the checkbox.`,
+    pageHasSecrets: "The page itself is not masked. For a screenshot, clear the checkbox above.",
     embed: "Embed in your page",
     export: "Export",
     moment: "Image of this moment",
@@ -68,7 +72,6 @@ export const MESSAGES = defineMessages({
     close: "关闭",
     contents: "下面的链接包含种子、设置、每一个操作以及当前时刻，会在沙盒中打开完全相同的运行。",
     hasSource: "这次运行的链接、嵌入和文件都包含程序的源代码，拿到的人都能读到。",
-    hasPassword: "代码中似乎含有密码。请在分享前删除：模拟的服务器不需要密码。",
     otherSource: "分享的代码与编辑器中的不同。你最新的修改还没有运行，所以这里是上一个能运行的程序。",
     link: "链接",
     scene: (n, isEdited) => `这一步的链接（第 ${n} 步${isEdited ? "，不含你的操作" : ""}）`,
@@ -94,9 +97,15 @@ export const MESSAGES = defineMessages({
     noClipboard: "这里无法使用剪贴板：请用键盘复制选中的文本。",
     recordFull: (time) =>
       `记录在 ${time} 时已满。链接、运行文件、轨迹和运行的图片都到此为止；只有页面截图显示的是现在。`,
-    hasSecrets: "这次运行记录了客户端发送的全部内容，包括密码。",
-    mask: "遮盖值和密码",
-    maskEffect: "长度和相等关系不变，所以仍可重放。键、名字、控制台和页面截图不会遮盖；其他分支不包含在内。",
+    mask: "遮盖机密内容",
+    masked: {
+      clients: "客户端发送的值和密码会换成等长的遮盖文本，键和名字保持不变。",
+      console: "输入过的密码会变成 masked-1、masked-2 等，读者可以用它们登录。",
+      program: "分享的代码里的凭据会变成 masked-1、masked-2 等，你自己的代码不变。",
+    },
+    unmasked: "拿到链接、文件或图片的人都能读到这次运行里的密码和值。",
+    notMaskable: (why) => `${why}除非取消勾选，否则无法分享。`,
+    pageHasSecrets: "页面本身没有遮盖。如需截图，请取消上面的勾选。",
     embed: "嵌入你的页面",
     export: "导出",
     moment: "此刻的图片",

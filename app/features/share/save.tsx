@@ -2,13 +2,14 @@ import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
-import { sharedRecording } from "../../playback/link.ts";
+import type { OutgoingRun } from "../../playback/outgoing.ts";
 import type { RunInfo } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
+import { shownHeads } from "../../views/stage/stack/shown-head.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS } from "../export/clip.ts";
@@ -24,17 +25,18 @@ import { type ExportJob, useExportJob } from "./use-export-job.ts";
 const STILLS = ["svg", "png"] as const;
 
 interface Props {
-  readonly info: RunInfo;
-  readonly masked: boolean;
+  readonly run: OutgoingRun;
+  /** A screenshot copies the page, which shows the secrets. */
+  readonly hidesSecrets: boolean;
   /** Each increase moves the focus to the button for a GIF. */
   readonly gifRequests: number;
   readonly onOpenFile: (file: File) => void;
 }
 
-export function Save({ info, masked, gifRequests, onOpenFile }: Props) {
-  const playback = usePlayback();
+export function Save({ run, hidesSecrets, gifRequests, onOpenFile }: Props) {
+  const [playback, { info }] = [usePlayback(), run];
   const name = fileNameOf(info);
-  const recording = () => sharedRecording(playback, { masked, asStory: isOwnStory(info) });
+  const recording = () => (isOwnStory(info) ? run.story() : run.recording());
   const appearance = { lang: useLang(), theme: useResolvedTheme() };
   const strings = MESSAGES[appearance.lang];
   const { status, part, stop, save } = useExportJob();
@@ -52,31 +54,35 @@ export function Save({ info, masked, gifRequests, onOpenFile }: Props) {
       stop(strings.failed(String(error)));
     }
   };
+  const screenshot = async (as: (typeof STILLS)[number]): Promise<Blob> => {
+    if ((await run.masked()).length > 0) throw new Error(strings.pageHasSecrets);
+    return await snapshotOf(document.body.getBoundingClientRect(), appearance.theme, as, loadFont);
+  };
   const replay = (request: AnimationRequest): void =>
     void save(`${name}.${request.as}`, async (onProgress) => {
       if (request.as !== "gif" && !(await (await import("../export/video.ts")).canEncode(request.as)))
         throw new Error(strings.noVideo);
-      return await animationOf(playback, request, appearance, onProgress);
+      return await animationOf(run, request, appearance, onProgress);
     });
   return (
     <section className={css["save"]}>
       <h3>{strings.export}</h3>
-      <Row label={strings.offline}>
-        {button(strings.html, ".html", () => htmlFile(playback, { ...appearance, masked }))}
-      </Row>
+      <Row label={strings.offline}>{button(strings.html, ".html", () => htmlFile(run, appearance.lang))}</Row>
       <Row label={strings.moment}>
-        {STILLS.map((as) => button(as.toUpperCase(), `.${as}`, () => captureStill(playback, { ...appearance, as })))}
+        {STILLS.map((as) =>
+          button(as.toUpperCase(), `.${as}`, () => captureStill(run, shownHeads.get(playback), { ...appearance, as })),
+        )}
       </Row>
       <Row label={strings.page}>
-        {STILLS.map((as) =>
-          button(as.toUpperCase(), `-page.${as}`, () =>
-            snapshotOf(document.body.getBoundingClientRect(), appearance.theme, as, loadFont),
-          ),
+        {hidesSecrets ? (
+          <small>{strings.pageHasSecrets}</small>
+        ) : (
+          STILLS.map((as) => button(as.toUpperCase(), `-page.${as}`, () => screenshot(as)))
         )}
       </Row>
       <AnimationRow {...{ info, strings, gifRequests }} onSave={replay} />
       <Row label={isOwnStory(info) ? strings.storyFile : strings.run}>
-        {button(strings.save, RUN_FILE_ENDING, async () => runFile(await recording(), appearance.lang))}
+        {button(strings.save, RUN_FILE_ENDING, async () => runFile(await recording(), run.compute, appearance.lang))}
         <FileButton label={strings.open} onFile={onOpenFile} />
       </Row>
       <Row label={strings.trace}>
@@ -105,7 +111,8 @@ function Row({ label, children }: { readonly label: string; readonly children: R
   );
 }
 
-interface AnimationRowProps extends Pick<Props, "info" | "gifRequests"> {
+interface AnimationRowProps extends Pick<Props, "gifRequests"> {
+  readonly info: RunInfo;
   readonly strings: typeof MESSAGES.en;
   readonly onSave: (request: AnimationRequest) => void;
 }

@@ -1,16 +1,15 @@
 /** The Share dialog and the Embed dialog, for any playback. */
-import { useCallback, useState } from "react";
+import { useCallback, useMemo, useState } from "react";
 import type { Lang } from "../../i18n/lang.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
-import { linkFragment, type SharedLink, sharedRecording } from "../../playback/link.ts";
-import type { Playback } from "../../playback/playback.ts";
+import { linkFragment, type SharedLink } from "../../playback/link.ts";
+import { momentOf, NotMaskable, OutgoingRun, withMasks } from "../../playback/outgoing.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { isWrittenHere } from "../../shared/link/saved-drafts.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
-import { Check } from "../../shared/ui/field.tsx";
 import { isLocal, siteUrl, storyPath } from "../../shared/url/site.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { describeLimit } from "../../views/file-problem.ts";
@@ -22,8 +21,8 @@ import { openingsOfRun } from "./embed/run-openings.ts";
 import { fileNameOf, isOwnStory, runFile } from "./files.ts";
 import { LessonLinks } from "./lesson-links.tsx";
 import { MESSAGES } from "./messages.ts";
-import { seemsToHavePassword } from "./password.ts";
 import { Save } from "./save.tsx";
+import { useMasking } from "./use-masking.tsx";
 
 interface Props {
   readonly what: "share" | "embed";
@@ -47,28 +46,29 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClo
   const messages = useMessages(MESSAGES);
   const language = useLanguage();
   const playback = usePlayback();
-  const [info] = useState(() => playback.info());
-  const [masked, setMasked] = useState(false);
+  const [moment] = useState(() => momentOf(playback));
+  const { info } = moment;
+  const masked = useMemo(() => new OutgoingRun(moment), [moment]);
+  const { prepare, hidesSecrets, choice } = useMasking(useCallback(() => masked.masked(), [masked]));
+  const run = useMemo(
+    () => (prepare === withMasks ? masked : new OutgoingRun(moment, prepare)),
+    [masked, moment, prepare],
+  );
   const [isEmbedding, setEmbedding] = useState(false);
   /** How often the Embed dialog has sent the user to the GIF. */
   const [gifRequests, setGifRequests] = useState(0);
-  const outcome = useLinkFragment(playback, masked, false);
-  const asStory = useLinkFragment(playback, masked, true);
-  const recording = useAsync(useCallback(() => playback.recording(), [playback]));
+  const outcome = useLinkFragment(run, "recording");
+  const asStory = useLinkFragment(run, "story");
+  const recording = useAsync(moment.recording);
   const makeFile = useCallback(async () => {
-    const file = runFile(await sharedRecording(playback, { masked, asStory: true }), language.lang);
+    const file = await runFile(await run.story(), run.compute, language.lang);
     return ownFile(fileNameOf(info), new Uint8Array(await file.arrayBuffer()));
-  }, [playback, masked, info, language.lang]);
+  }, [run, info, language.lang]);
   const isOwn = isOwnStory(info);
   const fragment = outcome?.ok ? outcome.value : null;
   const status = (
     <>
       {info.source === undefined ? null : <p>{messages.hasSource}</p>}
-      {seemsToHavePassword(info.source ?? "") && (
-        <p role="alert">
-          <strong>{messages.hasPassword}</strong>
-        </p>
-      )}
       {editedSource === undefined || editedSource === info.source ? null : (
         <p role="alert">
           <strong>{messages.otherSource}</strong>
@@ -79,16 +79,11 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClo
           <strong>{messages.recordFull(language.seconds(info.recordEndsAt, 1))}</strong>
         </p>
       )}
-      {info.externalClients === undefined ? null : (
-        <>
-          <p>
-            <strong>{messages.hasSecrets}</strong>
-          </p>
-          <Check label={messages.mask} what={messages.maskEffect} checked={masked} onChange={setMasked} />
-        </>
-      )}
+      {choice}
       {outcome === undefined ? <p role="status">{messages.preparing}</p> : null}
-      {outcome?.ok === false ? <p role="alert">{describeProblem(language.lang, outcome.problem)}</p> : null}
+      {outcome?.ok === false && !outcome.isWithheld ? (
+        <p role="alert">{describeProblem(language.lang, outcome.problem)}</p>
+      ) : null}
       {outcome?.ok === true && outcome.isTrimmed ? <p role="alert">{messages.trimmed}</p> : null}
       {isOwn && outcome?.ok === true && asStory?.ok === false ? <p role="alert">{messages.storyTooLarge}</p> : null}
     </>
@@ -150,7 +145,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClo
         {onAnnotate && <Button onClick={onAnnotate}>{messages.annotate}</Button>}
         {isEmbedding ? embed(() => setEmbedding(false)) : null}
       </div>
-      <Save {...{ info, masked, gifRequests, onOpenFile }} />
+      <Save {...{ run, hidesSecrets, gifRequests, onOpenFile }} />
     </Dialog>
   );
 }
@@ -173,8 +168,19 @@ function describeProblem(lang: Lang, problem: LinkProblem): string {
   return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
 }
 
-/** Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. */
-function useLinkFragment(playback: Playback, masked: boolean, asStory: boolean): SharedLink | undefined {
-  const result = useAsync(useCallback(() => linkFragment(playback, { masked, asStory }), [playback, masked, asStory]));
-  return result instanceof Error ? { ok: false, problem: { why: "not-replayable", detail: result.message } } : result;
+/**
+ * Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. A link is withheld
+ * if the run cannot be masked, which the checkbox explains.
+ */
+function useLinkFragment(
+  run: OutgoingRun,
+  form: "recording" | "story",
+): (SharedLink & { isWithheld?: boolean }) | undefined {
+  const result = useAsync(useCallback(async () => await linkFragment(await run[form](), run.compute), [run, form]));
+  if (!(result instanceof Error)) return result;
+  return {
+    ok: false,
+    problem: { why: "not-replayable", detail: result.message },
+    isWithheld: result instanceof NotMaskable,
+  };
 }

@@ -1,4 +1,5 @@
 /** From a run to the sentences that a reader gets, and to the drawing. */
+import { computeInPage } from "../../playback/testing.ts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { ChartBuilder } from "../../../engine/chart/builder.ts";
@@ -34,6 +35,7 @@ async function inquiryInto(run: ChartRequest, builder = new ChartBuilder(ALL_SYS
     subscribe: () => () => {},
     seek: async (at: number) => void (position.at = at),
     toggle() {},
+    compute: computeInPage,
   };
   const charts = {
     chart: async (wanted: ChartRequest) => chartOf(wanted, builder),

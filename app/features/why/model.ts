@@ -1,6 +1,7 @@
 /** The state of the "Why?" diagram: the run's chart, the current answer, the visible window and the selected event. */
 import { createStore } from "zustand/vanilla";
 import {
+  type Chart,
   type ChartInterval,
   ChartReader,
   covers,
@@ -11,8 +12,9 @@ import {
   type SuggestedQuestion,
   suggestionsAt,
 } from "../../../engine/explain.ts";
-import { type Micros, MS, present } from "../../../engine/index.ts";
+import { type Micros, MS, present, type RunRecording } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
+import { withMasks } from "../../playback/outgoing.ts";
 import { type Axis, axisFor, LINEAR } from "./axis.ts";
 import type { Charts } from "./charts.ts";
 import { checkFaults, type FaultCheck } from "./dependencies.ts";
@@ -77,6 +79,8 @@ export class DiagramModel {
   readonly #language: Language;
   #queue: Promise<unknown> = Promise.resolve();
   #isCatchingUp = false;
+  /** What the answer on screen was asked for. */
+  #asked: { readonly question: Question; readonly now: Micros } | null = null;
 
   constructor(source: Playhead, charts: Pick<Charts, "chart" | "without">, language: Language) {
     this.source = source;
@@ -111,6 +115,7 @@ export class DiagramModel {
     const { reader } = this.state.charted ?? charted;
     const answer = explain(reader, question, now);
     if (answer === null) return this.store.setState({ error: "unanswered" });
+    this.#asked = { question, now };
     this.store.setState({ answer, checked: answer.claim && "checking", picked: 0, error: null });
     this.#suggest(answer.steps.at(-1)?.at ?? now);
     this.setCompressed(true);
@@ -131,6 +136,28 @@ export class DiagramModel {
     } catch {
       if (isWanted()) this.store.setState({ checked: null, error: "unchecked" });
     }
+  }
+
+  /** The run and its diagram for a file. They are the ones on screen, unless the run has secrets. */
+  async masked(
+    shown: LoadedChart,
+  ): Promise<{ readonly run: RunRecording; readonly diagram: LoadedChart & DiagramState }> {
+    const { source, state } = this;
+    const { run, masked } = await withMasks(present(await source.recording(), "a run"), (task) => source.compute(task));
+    if (masked.length === 0) return { run, diagram: { ...shown, ...state } };
+    const { detail, endsAt } = shown.reader.chart;
+    const around = (detail.from + Math.min(detail.to, endsAt)) / 2;
+    const charted = this.#loaded(
+      await this.#charts.chart({ spec: run.spec, commands: run.commands, around, until: endsAt }),
+    );
+    const answer = state.answer && this.#asked && explain(charted.reader, this.#asked.question, this.#asked.now);
+    return { run, diagram: { ...charted, ...state, answer } };
+  }
+
+  #loaded(chart: Chart): LoadedChart {
+    const reader = new ChartReader(chart);
+    const narrator = new Narrator(reader, this.#language, this.source.position().origin);
+    return { reader, narrator, ribbons: ribbonsOf(chart, this.#language.lang) };
   }
 
   /** Shows the answer, with its waits compressed or to scale. */
@@ -231,15 +258,10 @@ export class DiagramModel {
     const make = async (): Promise<void> => {
       const { spec, commands } = present(await this.source.recording(), "a run");
       const wanted = { spec, commands, around, until: this.source.position().end };
-      const reader = new ChartReader(await this.#charts.chart(wanted, (progress) => this.store.setState({ progress })));
-      const narrator = new Narrator(reader, this.#language, this.source.position().origin);
+      const charted = this.#loaded(await this.#charts.chart(wanted, (progress) => this.store.setState({ progress })));
       // An answer refers to events, which a chart with another detailed interval may not have.
-      const answer = reader.chart.first === this.state.charted?.reader.chart.first ? this.state.answer : null;
-      this.store.setState({
-        charted: { reader, narrator, ribbons: ribbonsOf(reader.chart, this.#language.lang) },
-        answer,
-        progress: null,
-      });
+      const answer = charted.reader.chart.first === this.state.charted?.reader.chart.first ? this.state.answer : null;
+      this.store.setState({ charted, answer, progress: null });
     };
     this.#queue = this.#queue.then(make).catch(() => this.store.setState({ error: "failed", progress: null }));
     await this.#queue;

@@ -1,5 +1,4 @@
 import { useStore } from "zustand";
-import { present } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Icon } from "../../shared/ui/icon.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";
@@ -17,14 +16,16 @@ interface Props extends DiagramProps {
 const FORMATS = ["svg", "png", "jsonl", "shiviz"] as const;
 
 export function Tools({ model, charted, isList, onList }: Props) {
-  const [{ strings }, { chart }, { source, store }] = [charted.narrator, charted.reader, model];
+  const [{ strings }, { source, store }] = [charted.narrator, model];
   const playing = useStore(store, (state) => (state.playing ? "pause" : "play"));
   const isCompressed = useStore(store, ({ axis }) => axis !== LINEAR);
   const canCompressWaits = useStore(store, ({ answer, canCompress }) => answer !== null && canCompress);
   const save = async (format: (typeof FORMATS)[number]): Promise<void> => {
+    const { run, diagram } = await model.masked(charted);
+    const { chart } = diagram.reader;
     if (format === "svg" || format === "png")
-      saveFile(await diagramImage({ ...charted, ...model.state }, format), `lockstep-space-time.${format}`);
-    else await saveTrace({ ...present(await source.recording(), "a run"), at: chart.endsAt }, format, chart);
+      saveFile(await diagramImage(diagram, format), `lockstep-space-time.${format}`);
+    else await saveTrace({ ...run, at: chart.endsAt }, format, chart);
   };
   return (
     <div className={css["tools"]}>
@@ -68,7 +69,7 @@ export function Tools({ model, charted, isList, onList }: Props) {
               {strings.formats[format]}
             </Button>
           ))}
-          <small>{strings.unmasked}</small>
+          <small>{strings.masked}</small>
         </div>
       </details>
     </div>

@@ -1,13 +1,15 @@
 /** The ways to publish the story that is being edited. */
-import { useCallback, useRef, useState } from "react";
+import { useCallback, useMemo, useRef } from "react";
 import { RUN_FILE_ENDING } from "../../../engine/index.ts";
 import { fileNameOf, htmlFile, runFile } from "../../features/share/files.ts";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useExportJob } from "../../features/share/use-export-job.ts";
+import { useMasking } from "../../features/share/use-masking.tsx";
 import { useLang } from "../../i18n/store.ts";
+import { computeOnWorker } from "../../playback/engine/loader.ts";
+import { NotMaskable, outgoingRun, withMasks } from "../../playback/outgoing.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
-import { mayHavePasswords } from "../../shared/link/passwords.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { siteUrl } from "../../shared/url/site.ts";
@@ -22,12 +24,20 @@ export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
   const draft = useEditorState((state) => state.draft);
   const { status, stop, save } = useExportJob();
   const field = useRef<HTMLInputElement>(null);
-  const makeLink = useCallback(async () => await encodeLink(await editor.recording()), [editor]);
-  const link = useAsync(makeLink, draft);
-  const [isPrivate] = useState(() => {
-    const { own, story } = playback.info().bundle ?? {};
-    return mayHavePasswords([{ commands: story?.recorded?.commands ?? [] }, ...(own?.branches.futures ?? [])]);
-  });
+  const findSecrets = useCallback(
+    async () => (await withMasks(await editor.recording(), computeOnWorker)).masked,
+    [editor],
+  );
+  const { prepare, choice } = useMasking(findSecrets);
+  const recording = useCallback(
+    async () => (await prepare(await editor.recording(), computeOnWorker)).run,
+    [editor, prepare],
+  );
+  const makeLink = useCallback(async () => await encodeLink(await recording()), [recording]);
+  const link = useAsync(
+    useMemo(() => oneAtATime(makeLink), [makeLink]),
+    draft,
+  );
   const isRefused = link !== undefined && (link instanceof Error || !link.ok);
   const urlOf = (fragment: string): string => `${siteUrl("")}#${fragment}`;
   const copy = async (): Promise<void> => {
@@ -45,7 +55,8 @@ export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
   return (
     <section className={css["share"]} aria-label={messages.share}>
       <h2>{messages.share}</h2>
-      {isRefused ? (
+      {choice}
+      {link instanceof NotMaskable ? null : isRefused ? (
         <p role="alert">{link instanceof Error ? messages.failed(link.message) : messages.tooLarge}</p>
       ) : (
         <div className={css["link"]}>
@@ -65,13 +76,31 @@ export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
       {action(messages.present, messages.slides(playback.story.script.scenes.length), () =>
         leaveFor("present", editor),
       )}
-      {action(messages.html, messages.htmlWhat, () => void save(`${name}.html`, () => htmlFile(playback, { lang })))}
+      {action(
+        messages.html,
+        messages.htmlWhat,
+        () => void save(`${name}.html`, () => htmlFile(outgoingRun(playback, prepare), lang)),
+      )}
       {action(
         messages.file,
         messages.fileWhat,
-        () => void save(name + RUN_FILE_ENDING, async () => runFile(await editor.recording(), lang)),
+        () => void save(name + RUN_FILE_ENDING, async () => runFile(await recording(), computeOnWorker, lang)),
       )}
-      <p role="status">{status || (isPrivate ? messages.private : messages.nothingUploaded)}</p>
+      <p role="status">{status || messages.nothingUploaded}</p>
     </section>
   );
+}
+
+/** Masking replays the run, so the keystrokes that come during one call share the next. */
+function oneAtATime<Result>(make: () => Promise<Result>): () => Promise<Result> {
+  let running: Promise<unknown> = Promise.resolve();
+  let next: Promise<Result> | null = null;
+  return () => {
+    next ??= running.then(() => {
+      next = null;
+      return make();
+    });
+    running = next.catch(() => null);
+    return next;
+  };
 }

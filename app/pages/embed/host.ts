@@ -1,10 +1,12 @@
 /** Serves a host page that has connected: carries out its requests, and sends it events. */
 import { present } from "../../../engine/index.ts";
 import { currentLang, onLangChange } from "../../i18n/store.ts";
+import type { OutgoingRun } from "../../playback/outgoing.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { isControl } from "../../playback/replay/controls.ts";
 import type { Request } from "../../sdk/protocol.ts";
 import { resolvedTheme } from "../../shared/ui/theme.ts";
+import { shownHeads } from "../../views/stage/stack/shown-head.ts";
 import { applyAppearance, pageUrl } from "./appearance.ts";
 import { positionOf, Reporter } from "./events.ts";
 import { openOther } from "./open.ts";
@@ -85,20 +87,31 @@ async function execute(request: ValidRequest, show: EmbedContent): Promise<unkno
       return;
     }
     case "link": {
-      const [{ linkFragment }] = await Promise.all([import("../../playback/link.ts"), show.load()]);
-      const { bundle, isEdited } = playback.info();
-      const fragment = await linkFragment(playback, { asStory: bundle?.own !== undefined && !isEdited });
+      const [{ linkFragment }, run] = await Promise.all([import("../../playback/link.ts"), outgoing(show)]);
+      const { bundle, isEdited } = run.info;
+      const recording = await (bundle?.own !== undefined && !isEdited ? run.story() : run.recording());
+      const fragment = await linkFragment(recording, run.compute);
       if (!fragment.ok) throw new RequestError({ rule: "bad-link", ...fragment.problem });
       // The host page could not tell that branches or later commands are missing.
       if (fragment.isTrimmed) throw new RequestError({ rule: "bad-link", why: "too-large" });
       return pageUrl(`#${fragment.value}`);
     }
     case "picture": {
-      const [{ captureStill }] = await Promise.all([import("../../features/export/capture.ts"), show.load()]);
+      const [{ captureStill }, run] = await Promise.all([import("../../features/export/capture.ts"), outgoing(show)]);
       const { as, width = IMAGE_WIDTH } = request;
-      return await captureStill(playback, { as, width, lang: currentLang(), theme: resolvedTheme() });
+      return await captureStill(run, shownHeads.get(playback), {
+        as,
+        width,
+        lang: currentLang(),
+        theme: resolvedTheme(),
+      });
     }
   }
+}
+
+async function outgoing(show: EmbedContent): Promise<OutgoingRun> {
+  const [{ outgoingRun }] = await Promise.all([import("../../playback/outgoing.ts"), show.load()]);
+  return outgoingRun(show.playback);
 }
 
 async function setValue(playback: Playback, value: number): Promise<void> {

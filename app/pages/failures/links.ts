@@ -1,8 +1,8 @@
 /** The links of a search and of its runs. They are ordinary links to a run. */
 import { recordedPlot } from "../../../engine/annotate.ts";
 import type { Micros, RecordedStory } from "../../../engine/index.ts";
-import type { Playback } from "../../playback/playback.ts";
-import type { SharedRecording } from "../../playback/link.ts";
+import type { SharedRecording } from "../../playback/outgoing.ts";
+import type { Compute } from "../../playback/playback.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 
 export async function fragmentOf(run: SharedRecording): Promise<string> {
@@ -11,11 +11,13 @@ export async function fragmentOf(run: SharedRecording): Promise<string> {
   return link.value;
 }
 
-/** The fragment that opens a run in the sandbox, stopped after the events at simulation time `at`. */
-export async function fragmentAt(playback: Playback, run: RecordedStory, at: Micros, tab?: "code"): Promise<string> {
+/** The run for the sandbox, stopped after the events at simulation time `at`. */
+export async function stoppedAt(
+  compute: Compute,
+  run: RecordedStory,
+  at: Micros,
+  tab?: "code",
+): Promise<SharedRecording> {
   const plot = recordedPlot(run, { origin: 0, start: 0, end: 0 });
-  return await fragmentOf({
-    ...(await playback.compute((engine) => engine.recordingAt(plot, [], at))),
-    view: { speed: 1, ...(tab && { tab }) },
-  });
+  return { ...(await compute((engine) => engine.recordingAt(plot, [], at))), view: { speed: 1, ...(tab && { tab }) } };
 }

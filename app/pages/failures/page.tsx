@@ -13,6 +13,8 @@ import {
 import { present } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
+import { withMasks } from "../../playback/outgoing.ts";
+import type { Compute } from "../../playback/playback.ts";
 import { readRunState, type RunState } from "../../playback/store/run-state.ts";
 import { decodeLink } from "../../shared/link/link.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
@@ -22,7 +24,7 @@ import { queryParam, replaceUrl } from "../../shared/url/location.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { LockMenu } from "../../views/live/lock/picker.tsx";
 import { Notices } from "../../views/live/panels/notices.tsx";
-import { fragmentAt } from "./links.ts";
+import { fragmentOf, stoppedAt } from "./links.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 import { prepareProgram } from "./program.ts";
@@ -99,6 +101,11 @@ function linkProblem(): LinkProblem | undefined {
   return link.ok || link.problem.why === "not-a-link" ? undefined : link.problem;
 }
 
+async function searchFragment(compute: Compute, spec: LabSpec): Promise<string> {
+  const start = await stoppedAt(compute, { spec, commands: [] }, spec.config.lab.warmUp);
+  return await fragmentOf((await withMasks(start, compute)).run);
+}
+
 function NoCard({ text, onBack }: Props & { readonly text: string }) {
   const messages = useMessages(SEARCH_MESSAGES);
   return (
@@ -125,7 +132,7 @@ function SearchOf({ first, onBack, onDebug }: Props & { readonly first: LabSpec 
   }, [player]);
   useEffect(() => {
     let isCurrent = true;
-    fragmentAt(player, { spec, commands: [] }, spec.config.lab.warmUp).then(
+    searchFragment((task) => player.compute(task), spec).then(
       (fragment) => {
         if (!isCurrent || queryParam("find") === null) return;
         const fencing = fencingOf(spec.config.lab);

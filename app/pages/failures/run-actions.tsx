@@ -1,11 +1,13 @@
 /** The ways to take a run of the search further: watch it as a story, debug it, or share it. */
-import { createContext, use, useCallback, useState } from "react";
+import { createContext, use, useCallback, useMemo, useState } from "react";
 import type { LabFailure, LabTrialRun } from "../../../engine/fault-search.ts";
 import { CopyField } from "../../features/share/copy-field.tsx";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
+import { useMasking } from "../../features/share/use-masking.tsx";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
-import type { Playback } from "../../playback/playback.ts";
+import { type SharedRecording, withMasks } from "../../playback/outgoing.ts";
+import type { Compute } from "../../playback/playback.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Dialog } from "../../shared/ui/dialog.tsx";
@@ -13,14 +15,14 @@ import { Icon } from "../../shared/ui/icon.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { isLocal, siteUrl } from "../../shared/url/site.ts";
 import { useSelectedClient } from "../../views/live/debugger/selection.ts";
-import { goTo } from "../handoff/source.ts";
+import { goTo, sandboxFragment } from "../handoff/source.ts";
 import { labOf } from "../../views/report/causes.ts";
-import { fragmentAt, fragmentOf } from "./links.ts";
+import { fragmentOf, stoppedAt } from "./links.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
 import { storyOf } from "./story.ts";
 
-/** Opens a link's fragment in the sandbox. */
+/** Opens the run that a fragment names in the sandbox. */
 export const OpenInSandbox = createContext<(fragment: string) => Promise<void>>(async () => undefined);
 
 interface RunProps {
@@ -31,21 +33,26 @@ interface RunProps {
 }
 
 /** A run without faults stops at its failure instead. */
-function debuggerFragment(playback: Playback, { run, failure }: Omit<RunProps, "title">): Promise<string> {
-  return fragmentAt(playback, run.recording, run.injected[0]?.at ?? failure?.at ?? labOf(run).warmUp, "code");
+function debuggerRun(compute: Compute, { run, failure }: Omit<RunProps, "title">): Promise<SharedRecording> {
+  return stoppedAt(compute, run.recording, run.injected[0]?.at ?? failure?.at ?? labOf(run).warmUp, "code");
+}
+
+function useCompute(): Compute {
+  const playback = usePlayback();
+  return useCallback((task) => playback.compute(task), [playback]);
 }
 
 export function RunActions({ run, failure, title }: RunProps) {
-  const [messages, lang, playback] = [useMessages(SEARCH_MESSAGES), useLang(), usePlayback()];
+  const [messages, lang, compute] = [useMessages(SEARCH_MESSAGES), useLang(), useCompute()];
   const openInSandbox = use(OpenInSandbox);
   // The dialog keeps its run, even if the search finds a smaller one meanwhile.
   const [shared, setShared] = useState<RunProps | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const attempt = (action: () => Promise<void>) => () =>
     void action().catch((error: unknown) => setProblem(messageOf(error)));
-  const watch = async (): Promise<void> => await goTo("play", storyOf(run, failure, title, lang));
+  const watch = async (): Promise<void> => await goTo("play", storyOf(run, failure, title, lang), compute);
   const debug = async (): Promise<void> => {
-    await openInSandbox(await debuggerFragment(playback, { run, failure }));
+    await openInSandbox(await sandboxFragment(await debuggerRun(compute, { run, failure }), compute));
     useSelectedClient.setState(run.injected[0]?.fault.client ?? failure?.client ?? null, true);
   };
   return (
@@ -67,20 +74,21 @@ export function RunActions({ run, failure, title }: RunProps) {
 
 function ShareRun({ run, failure, title, onClose }: RunProps & { readonly onClose: () => void }) {
   const [messages, share] = [useMessages(SEARCH_MESSAGES), useMessages(SHARE_MESSAGES)];
-  const [lang, playback] = [useLang(), usePlayback()];
+  const [lang, compute] = [useLang(), useCompute()];
+  const story = useMemo(() => storyOf(run, failure, title, lang), [run, failure, title, lang]);
+  const { prepare, choice } = useMasking(
+    useCallback(async () => (await withMasks(story, compute)).masked, [story, compute]),
+  );
   const fragments = useAsync(
-    useCallback(
-      async () =>
-        await Promise.all([
-          fragmentOf(storyOf(run, failure, title, lang)),
-          debuggerFragment(playback, { run, failure }),
-        ]),
-      [run, failure, title, lang, playback],
-    ),
+    useCallback(async () => {
+      const runs = [story, await debuggerRun(compute, { run, failure })];
+      return await Promise.all(runs.map(async (one) => await fragmentOf((await prepare(one, compute)).run)));
+    }, [story, run, failure, prepare, compute]),
   );
   const base = siteUrl("");
   return (
     <Dialog title={messages.shareTitle} close={share.close} onClose={onClose}>
+      {choice}
       {fragments === undefined ? <p role="status">{share.preparing}</p> : null}
       {fragments instanceof Error ? <p role="alert">{messages.notOpened(fragments.message)}</p> : null}
       {Array.isArray(fragments) ? (

@@ -5,7 +5,7 @@ import type { LabFailure, LabTrialRun } from "../../../engine/fault-search.ts";
 import { narrate } from "../../../engine/narrator.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize } from "../../i18n/messages.ts";
-import type { SharedRecording } from "../../playback/link.ts";
+import type { SharedRecording } from "../../playback/outgoing.ts";
 import { LOCK_MESSAGES } from "../../views/stage/lock/messages.ts";
 import { labOf, neighbourIn } from "../../views/report/causes.ts";
 import { describeRun, faultClause, shownUntil, systemOf } from "../../views/report/describe.ts";

@@ -7,10 +7,10 @@ import { fromSandbox, fromStory } from "./starting-point.ts";
 
 export async function annotateRun(playback: Playback): Promise<void> {
   playback.pause();
-  await goTo("annotate", await fromSandbox(playback));
+  await goTo("annotate", await fromSandbox(playback), (task) => playback.compute(task));
 }
 
 export async function annotateStory(player: ReplayPlayback): Promise<void> {
   player.pause();
-  await goTo("annotate", await fromStory(player, currentLang()));
+  await goTo("annotate", await fromStory(player, currentLang()), (task) => player.compute(task));
 }

@@ -1,5 +1,5 @@
 /** The Present buttons of a story's page. */
-import { sharedRecording } from "../../playback/link.ts";
+import { outgoingRun, withSecrets } from "../../playback/outgoing.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { navigate } from "../navigate.ts";
 import { goTo } from "./source.ts";
@@ -9,6 +9,6 @@ export async function presentStory(player: ReplayPlayback): Promise<void> {
   const { story } = player.info().view;
   const { control } = player.story.script;
   if (control !== undefined) navigate(`?present&control=${control.name}`);
-  else if (story === undefined) await goTo("present", await sharedRecording(player, { asStory: true }));
+  else if (story === undefined) await goTo("present", await outgoingRun(player, withSecrets).story());
   else navigate(`?present&story=${story}`);
 }

@@ -13,7 +13,7 @@ import {
 } from "../../../engine/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
-import { type SharedRecording, sharedRecording } from "../../playback/link.ts";
+import { outgoingRun, type SharedRecording, withSecrets } from "../../playback/outgoing.ts";
 import type { Playback, RunView } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { replayAtStop } from "../../playback/replay/stops.ts";
@@ -25,7 +25,7 @@ const TIMEOUTS_AFTER_FAULT = 4;
 
 /** The moment on screen is the story's poster and, unless an outcome is still to come, its end. */
 export async function fromSandbox(playback: Playback): Promise<SharedRecording> {
-  const run = await sharedRecording(playback, {});
+  const run = await outgoingRun(playback, withSecrets).recording();
   const { at, origin, end: head } = playback.position();
   const hasBegun = at > origin;
   // A user who has gone back to the start has chosen no moment, and gets the whole run.
@@ -66,7 +66,7 @@ function partOf(last: Micros, proposed: TimeSpan | undefined, whole: TimeSpan): 
 /** A built-in story's scenes become the writer's captions, in one language. Only the chapter on screen is taken. */
 export async function fromStory(player: ReplayPlayback, lang: Lang): Promise<SharedRecording> {
   const { bundle, isEdited } = player.info();
-  if (bundle?.own !== undefined && !isEdited) return await sharedRecording(player, { asStory: true });
+  if (bundle?.own !== undefined && !isEdited) return await outgoingRun(player, withSecrets).story();
   const { story, plot, state } = player;
   const { first } = state.chapter;
   const replay = isEdited ? state.replay : await solvedReplay(player);

@@ -11,7 +11,7 @@ interface SearchRoute {
   readonly visit: number | null;
   readonly open: () => void;
   readonly close: () => void;
-  /** Replaces the sandbox's run with that of a link's fragment, and shows it. */
+  /** Replaces the sandbox's run with the one that a fragment names, with its `#`, and shows it. */
   readonly debug: (fragment: string) => Promise<void>;
 }
 
@@ -47,7 +47,7 @@ export function useSearchRoute(): SearchRoute {
     },
     async debug(fragment) {
       usePanelState.setState({ drawer: null, isDebugging: true });
-      await session.open(`${runUrl({ sandbox: "locks" })}#${fragment}`);
+      await session.open(`${runUrl({ sandbox: "locks" })}${fragment}`);
       follow();
     },
   };

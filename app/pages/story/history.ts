@@ -6,7 +6,7 @@ import { sceneIndex } from "../../playback/replay/state.ts";
 import { finishSteps, savePredictions } from "../../shared/progress.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
-import { ownStory, siteUrl } from "../../shared/url/site.ts";
+import { ownStory } from "../../shared/url/site.ts";
 import { placeOf } from "../course/course.tsx";
 
 export async function keepPlace(player: ReplayPlayback): Promise<void> {
@@ -76,9 +76,6 @@ function savePlace(player: ReplayPlayback): void {
 /** Continues the story from the current moment in the sandbox. */
 export async function takeOver(player: ReplayPlayback): Promise<void> {
   player.pause();
-  const link = await (await import("../../playback/link.ts")).linkFragment(player);
-  if (!link.ok) throw new Error(link.problem.why);
   savePlace(player);
-  // The query makes this a navigation even from the site's first page, so that Back returns to the story.
-  location.assign(siteUrl(`?sandbox#${link.value}`));
+  await (await import("../handoff/take-over.ts")).openInSandbox(player);
 }

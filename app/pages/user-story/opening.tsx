@@ -25,7 +25,7 @@ const MESSAGES = defineMessages({
     retry: "Try again",
     sandbox: "Open in the sandbox",
     failed: "This story cannot be opened",
-    gone: "This browser does not keep the run: it may contain passwords, or storage is blocked. Open its file again. Any draft of your captions is kept.",
+    gone: "This browser has not kept the run: its storage is blocked, or the run’s secrets could not be masked. Open its file again. Any draft of your captions is kept.",
     notServed:
       "This URL is from an earlier lockstep open. Use the URL that the command printed last, or open the file here.",
     open: "Open a file…",
@@ -40,7 +40,7 @@ const MESSAGES = defineMessages({
     retry: "重试",
     sandbox: "在沙盒中打开",
     failed: "无法打开这个场景",
-    gone: "浏览器没有保存这次运行：它可能包含密码，或者存储被禁用。请重新打开它的文件。字幕草稿仍然保留。",
+    gone: "浏览器没有保存这次运行：存储被禁用，或者其中的机密内容无法遮盖。请重新打开它的文件。字幕草稿仍然保留。",
     notServed: "这个网址来自之前的一次 lockstep open。请使用该命令最近打印的网址，或在这里打开文件。",
     open: "打开文件…",
     home: "前往 Lockstep",

@@ -19,7 +19,8 @@ import { labRunConfig } from "../../../engine/lock-labs.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
 import { type Engine, EngineFailure } from "../engine/engine.ts";
-import { linkFragment } from "../link.ts";
+import { outgoingRun } from "../outgoing.ts";
+import { linkOf } from "../testing.ts";
 import { patchRunState, readRunState, type RunState, runsStore } from "../store/run-state.ts";
 import { hasStoppedItself } from "../store/selectors.ts";
 import { type Environment, LivePlayer } from "./live-player.ts";
@@ -501,7 +502,7 @@ describe("stepping, seeking and commands", () => {
 
 describe("links", () => {
   const run = { spec: SPEC, commands: [], at: 77, n: 77, hash: HASH };
-  async function linkOf(part: object): Promise<string> {
+  async function linkWith(part: object): Promise<string> {
     const link = await encodeLink({ ...run, ...part });
     return link.ok ? link.value : "";
   }
@@ -510,7 +511,7 @@ describe("links", () => {
     const { player } = setup("share");
     await player.restart(SPEC);
     await player.seek(77);
-    const link = await linkFragment(player);
+    const link = await linkOf(player);
     if (!link.ok) throw new Error(link.problem.why);
     const other = setup("share-2");
     expect(await other.player.loadLink(`#${link.value}`)).toBeNull();
@@ -520,7 +521,7 @@ describe("links", () => {
   it("reports a hash mismatch, and keeps the run open", async () => {
     const { player, coordinator } = setup("diverge");
     coordinator.hash = "1111111111111111";
-    expect(await player.loadLink(await linkOf({}))).toBeNull();
+    expect(await player.loadLink(await linkWith({}))).toBeNull();
     const { problems, status } = readRunState("diverge");
     expect(status).toBe("open");
     expect(problems).toMatchObject([{ kind: "diverged", n: 77, expected: HASH, actual: "1111111111111111" }]);
@@ -542,7 +543,7 @@ describe("links", () => {
     const { player, coordinator } = setup("no-replay");
     await player.restart(SPEC);
     coordinator.failing = new Error("command 3 makes no sense");
-    expect(await player.loadLink(await linkOf({}))).toMatchObject({ why: "not-replayable" });
+    expect(await player.loadLink(await linkWith({}))).toMatchObject({ why: "not-replayable" });
     coordinator.failing = null;
     await player.step("event");
     expect(readRunState("no-replay")).toMatchObject({ status: "open", view: { at: 1 } });
@@ -589,7 +590,7 @@ describe("links, with the real engine", () => {
     await player.restart(SPEC);
     await player.step("message");
     await player.dispatch({ type: "drop", message: 1 });
-    const link = await linkFragment(player);
+    const link = await linkOf(player);
     const commands = [{ mark: { kind: "RequestVote", after: 0, count: 1 } }];
     expect(link.ok && decodeLink(`#${link.value}`)).toMatchObject({ value: { commands } });
   });
@@ -597,7 +598,7 @@ describe("links, with the real engine", () => {
   it("a link omits later commands if they exceed a limit", async () => {
     const { player } = setup("future", { connect });
     await player.restart(SPEC, [{ n: 3_000_000, at: 9e9, command: { type: "heal" } }]);
-    const link = await linkFragment(player);
+    const link = await linkOf(player);
     expect(link.ok && decodeLink(`#${link.value}`)).toMatchObject({ value: { commands: [] } });
   });
 });
@@ -1139,7 +1140,7 @@ describe("the whole stack", () => {
     Object.assign(coordinator, { recordExcerpt });
     patchRunState(player.runId, { actionTimes: [50 * SECOND] });
     expect(player.info()).toMatchObject({ span, proposed });
-    await player.replay(span);
+    await outgoingRun(player).scenes(span);
     expect(recordExcerpt).toHaveBeenCalledWith(expect.anything(), {
       ...span,
       origin: 10 * SECOND,

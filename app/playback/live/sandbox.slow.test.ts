@@ -13,7 +13,7 @@ import { leaseFill } from "../../views/stage/timeline/bands.ts";
 import { currentStep } from "../../views/stage/stack/chain.ts";
 import { chainOf } from "../../views/stage/stack/etcd/chains.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
-import { linkFragment } from "../link.ts";
+import { linkOf } from "../testing.ts";
 import { hasStoppedItself, originOf, shownView, subjectOf } from "../store/selectors.ts";
 import { accountFor } from "../../shared/view/facts.ts";
 import { readRunState } from "../store/run-state.ts";
@@ -55,7 +55,7 @@ async function open(search: string, hash = "") {
     problems: () => state().problems.filter(({ kind }) => kind !== "no-workers"),
     runTo: (second: number) => player.jump((engine, key) => engine.advance(key, instant(second), Infinity)),
     link: async () => {
-      const link = await linkFragment(player);
+      const link = await linkOf(player);
       assert(link.ok);
       return `#${link.value}`;
     },

@@ -4,7 +4,7 @@ import { SECOND } from "../../base/units.ts";
 import { HeadlessRun } from "../../gateway/headless-run.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
-import { runFilePieces } from "../report.ts";
+import { maskedRun, runFilePieces, unmaskedRun } from "../report.ts";
 import { type PlannedRun, plannedRunsOf } from "./planned-runs.ts";
 import { jsonReport } from "./json.ts";
 import { junitReport } from "./junit.ts";
@@ -35,7 +35,9 @@ describe("the story", () => {
       const story = storyOf("pause", { ...blindUnlock, moments }, faultEvent(0.5, "injected"), run.record, [
         "x".repeat(999),
       ]);
-      const decoded = await decodeFile(new Blob([...runFilePieces({ ...run.record, story }, masked)]));
+      const decoded = await decodeFile(
+        new Blob([...runFilePieces((masked ? maskedRun : unmaskedRun)({ ...run.record, story }))]),
+      );
       expect(decoded).toMatchObject({ ok: true, value: { story } });
       expect(story).toMatchObject({
         title: "The test fails after a pause",

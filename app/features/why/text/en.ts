@@ -192,7 +192,7 @@ export const EN = {
   list: "As a list",
   save: "Save…",
   formats: { svg: "Diagram as SVG", png: "Diagram as PNG", jsonl: "Trace as JSON Lines", shiviz: "Trace for ShiViz" },
-  unmasked: "A trace holds every key and value, unmasked.",
+  masked: "Passwords, and the values of real clients, are masked.",
   legend: "Legend",
   marks: [
     "Bold line: the causal chain",

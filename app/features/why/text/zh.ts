@@ -165,7 +165,7 @@ export const ZH: typeof EN = {
     jsonl: "事件记录（JSON Lines）",
     shiviz: "事件记录（ShiViz）",
   },
-  unmasked: "事件记录含有全部键和值，未做遮盖。",
+  masked: "密码和真实客户端的值已遮盖。",
   legend: "图例",
   marks: [
     "粗线：因果链",

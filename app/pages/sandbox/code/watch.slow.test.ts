@@ -1,4 +1,5 @@
 /** What the page shows of a failing run of a user's program, with the real engine and frames on demand. */
+import { outgoingRun } from "../../../playback/outgoing.ts";
 import { expect, it } from "vitest";
 import { chartOf } from "../../../../engine/chart/testing.ts";
 import { ChartReader } from "../../../../engine/explain.ts";
@@ -137,7 +138,7 @@ it("pauses at the lost increment, and steps back through the times at which the 
   expect(player.position()).toMatchObject({ at: lossIn(run), playing: false });
   expect(lab().resource?.writes.at(-1)?.count).toMatchObject({ value: 1, expected: 2 });
   expect(entryName("etcd", lab().lock, lab().held[0]?.identity ?? "")).toBe("job");
-  const replay = await player.replay({ from: 0, to: 7 * SECOND });
+  const { replay } = await outgoingRun(player).scenes({ from: 0, to: 7 * SECOND });
   expect(replay.messages.find(({ from }) => from === A)).toMatchObject({ isRead: true });
   const facts = factsOf({ replays: [replay, replay], broken: [null, null] }, 0, lossIn(run) - lab().startsAt, BRANCHES);
   expect(facts[1]).toMatchObject({ name: "the counter", is: "1", remark: "should be 2" });

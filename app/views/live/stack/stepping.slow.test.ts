@@ -3,7 +3,7 @@ import { assert, expect, it, vi } from "vitest";
 import { clientName, type ProcessId } from "../../../../engine/index.ts";
 import { DECLARED, usualProgramOf, withProgram } from "../../../../engine/lock-labs.ts";
 import { inPageCoordinator } from "../../../../engine/worker/in-page-systems.ts";
-import { linkFragment } from "../../../playback/link.ts";
+import { linkOf } from "../../../playback/testing.ts";
 import { LivePlayer } from "../../../playback/live/live-player.ts";
 import { startStepping } from "../../../playback/live/stack.ts";
 import { startLab } from "../../../playback/live/start-lab.ts";
@@ -118,7 +118,7 @@ it("a paused holder's lease expires within a waiter's step, and nobody else move
 it("a link restores the stepped run, and Play leaves stepping", async () => {
   const first = await open();
   await first.step("ACCC");
-  const link = await linkFragment(first.player);
+  const link = await linkOf(first.player);
   assert(link.ok);
   const { player, state, believers, next } = await open(`#${link.value}`);
   expect([isStepping(state()), believers(), state().hash]).toEqual([true, ["C"], first.state().hash]);

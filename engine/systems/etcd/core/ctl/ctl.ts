@@ -96,6 +96,8 @@ export interface CtlEnvironment {
   readonly say: ((message: ConsoleMessage) => void) | null;
   /** Set if the command may come from an article, whose certificates and folders do not exist here. */
   readonly article: ArticleHooks | null;
+  /** Receives each text that the command takes for a password, so that a shared run can be masked. */
+  readonly onPassword: (password: string) => void;
   /** Starts a program in a shell of its own, if that shell has it. Returns whether it did. */
   readonly spawn: (args: readonly string[], env: Readonly<Record<string, string>>) => boolean;
   readonly sleep: (span: Micros) => void;
@@ -159,6 +161,10 @@ export class Ctl {
     this.env = around.env;
     this.stdin = around.stdin;
     this.files = around.files;
+  }
+
+  onPassword(password: string): void {
+    this.#environment.onPassword(password);
   }
 
   /** A copy of this context with other flags and arguments, for a request inside `txn`. */

@@ -43,7 +43,10 @@ import { type Tool, treeOf } from "./tree/index.ts";
 /** The services that an invocation needs from its process. */
 export interface CtlHost
   extends Pick<Env, "engine">,
-    Pick<CtlEnvironment, "files" | "env" | "release" | "resolve" | "write" | "say" | "article" | "spawn"> {
+    Pick<
+      CtlEnvironment,
+      "files" | "env" | "release" | "resolve" | "write" | "say" | "article" | "spawn" | "onPassword"
+    > {
   readonly id: ProcessId;
   readonly rng: Rng;
   readonly out: Out;
@@ -314,6 +317,7 @@ export class CtlInvocation {
 
   /** Creates the client. clientv3 requests a token only if it has both a user name and a password. */
   #connect({ name, password: given }: CtlCredentials, stamp: Stamp): void {
+    if (given) this.#host.onPassword(given);
     const password = given && (this.#host.article?.loginPassword(name, given) ?? given);
     const user = name === "" || password === null || password === "" ? null : { name, password };
     const [ctl, command] = [this.#ctl, this.#command];

@@ -235,6 +235,7 @@ export class Session {
       rng,
       out: this.#out,
       ...(env.engine !== undefined && { engine: env.engine }),
+      onPassword: (password) => env.onPassword?.(password),
       files,
       env: variables,
       endpoints: config.endpoints,

@@ -1,12 +1,17 @@
 /** Picks a running command's input from a paste, where it stands among printed prompts, results and further commands. */
 import type { CommandReader, PastedLine } from "./command-reader.ts";
 import type { ShellParts } from "./parts.ts";
-import { COMMENT, PASSWORD_PROMPT, RESULT, TXN_HEADINGS, TXN_RESULT } from "./printed.ts";
+import {
+  COMMENT,
+  PASSWORD_PROMPT,
+  RESULT,
+  SHOWN_PASSWORD,
+  SUPPLIED_PASSWORD,
+  TXN_HEADINGS,
+  TXN_RESULT,
+} from "./printed.ts";
 import type { Keyboard, Wanted, WantedPassword } from "./stdin.ts";
 import { INTERRUPT } from "./transcript.ts";
-
-/** The password that the console enters where a paste has none. */
-const SUPPLIED_PASSWORD = "lockstep";
 
 type Taken = ReturnType<Keyboard>;
 
@@ -66,7 +71,7 @@ function passwordFrom(wanted: WantedPassword, reader: CommandReader, { say }: Sh
   const shown = PASSWORD_PROMPT.exec(line?.text ?? "")?.[1]?.trim();
   if (shown !== undefined) {
     line?.skip();
-    if (prompt !== "again" && /^(?!x+$)\w[!-~]*$/i.test(shown)) return entered(shown);
+    if (prompt !== "again" && SHOWN_PASSWORD.test(shown)) return entered(shown);
     line = reader.pastedLine();
   }
   if (line !== null && isPassword(line, wanted)) return "input";

@@ -33,12 +33,10 @@ interface PasswordCommandSpec {
 }
 
 function passwordCommand(of: PasswordCommandSpec): CtlCommand {
-  const call = (ctl: Ctl, user: string, password: string): PasswordState => ({
-    pc: "call",
-    user,
-    password,
-    ticket: of.call(ctl, user, password),
-  });
+  const call = (ctl: Ctl, user: string, password: string): PasswordState => {
+    ctl.onPassword(password);
+    return { pc: "call", user, password, ticket: of.call(ctl, user, password) };
+  };
   const read = (ctl: Ctl, state: PasswordState): PasswordState => {
     if (state.pc === "call") return state;
     ctl.stdin.wanted = { is: "password", prompt: state.pc, user: state.user, known: state.password || null };
@@ -49,6 +47,7 @@ function passwordCommand(of: PasswordCommandSpec): CtlCommand {
     // Reads one word from standard input, as Go's Scanf does.
     if (state.pc === "line") return { ...call(ctl, state.user, /^\S*/.exec(typed)?.[0] ?? ""), isSupplied };
     ctl.print("\n");
+    ctl.onPassword(typed);
     if (state.pc === "new") {
       if (typed === "") return ctl.fail(EXIT.badArgs, "empty password");
       ctl.promptPassword(`Type password of ${state.user} again for confirmation: `);

@@ -29,14 +29,13 @@ export function clientSecretsOf(commands: readonly Recorded[]): ClientSecrets {
   return secrets;
 }
 
-export function maskValues<One extends Recorded>(commands: readonly One[]): One[] {
-  const { passwords, values } = clientSecretsOf(commands);
-  const masks = masksOf(new Set([...passwords, ...values]));
+/** @param masks one for each secret of these commands */
+export function maskClients<One extends Recorded>(commands: readonly One[], masks: ReadonlyMap<Bytes, Bytes>): One[] {
   return swapAll(commands, (secret) => masks.get(secret) ?? "");
 }
 
 /** Derives each mask from the value's rank among values of its length, never from its content. */
-function masksOf(secrets: ReadonlySet<Bytes>): Map<Bytes, Bytes> {
+export function clientMasksOf(secrets: ReadonlySet<Bytes>): Map<Bytes, Bytes> {
   const counts = new Map<number, number>();
   const ranked = [...secrets].sort().map((secret) => {
     const rank = counts.get(secret.length) ?? 0;

@@ -1,0 +1,75 @@
+/** Passwords in text that a user wrote, and their masks. */
+import { SUPPLIED_PASSWORD } from "../systems/etcd/core/shell/printed.ts";
+
+/** A mask is one word for a shell, a URL and a string literal, so that a reader can log in with it. */
+const MASK = /^masked-\d+$/;
+const MASKS = /masked-(\d{1,9})/g;
+/** A shorter secret, such as `root`, is likely to be some other word too. */
+const DISTINCTIVE_MIN = 8;
+
+/** The password of a URL ends at the last `@` before the next URL. */
+export const URL_PASSWORD = /:\/\/[^\s:/"'`]{0,200}:((?:(?!:\/\/)\S){1,1000})@/dg;
+
+export const isMask = (text: string): boolean => MASK.test(text);
+
+export const isSecret = (text: string): boolean => text.trim() !== "" && text !== SUPPLIED_PASSWORD && !isMask(text);
+
+/** Such a secret is replaced wherever it stands, and any other only where it is used as a password. */
+export const isDistinctive = (secret: string): boolean =>
+  secret.length >= DISTINCTIVE_MIN && secret.toLowerCase() !== "password";
+
+/** Gives equal passwords equal masks. A mask tells nothing of its password, not even the length. */
+export class PasswordMasks {
+  readonly bySecret = new Map<string, string>();
+  #last = 0;
+
+  /** @param text the text to mask, which keeps the masks that it already has */
+  constructor(text: string) {
+    for (const [, number] of text.matchAll(MASKS)) this.#last = Math.max(this.#last, Number(number));
+  }
+
+  of(password: string): string {
+    if (!isSecret(password)) return password;
+    if (!this.bySecret.has(password)) this.bySecret.set(password, `masked-${(this.#last += 1)}`);
+    return this.bySecret.get(password) as string;
+  }
+
+  /** Longest first, because one may contain another. */
+  get distinctive(): string[] {
+    return [...this.bySecret.keys()].filter(isDistinctive).sort((a, b) => b.length - a.length);
+  }
+}
+
+/** The position of one character. It is longer than one where an escape stands for the character. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A text under replacement. Positions stay those of the original, and the first replacement of a character wins. */
+export class MaskedText {
+  readonly #text: string;
+  readonly #replaced = new Map<number, string>();
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  /** Puts `mask` in the place of the first span, and removes the others. What is between them, such as quotes, stays. */
+  replace(spans: readonly Span[], mask: string): void {
+    const [first] = spans;
+    const positions = spans.flatMap(({ from, to }) => Array.from({ length: to - from }, (_, i) => from + i));
+    if (first === undefined || positions.some((at) => this.#replaced.has(at))) return;
+    for (const at of positions) this.#replaced.set(at, at === first.from ? mask : "");
+  }
+
+  slice(from: number, to: number): string {
+    let result = "";
+    for (let at = from; at < to; at += 1) result += this.#replaced.get(at) ?? this.#text.charAt(at);
+    return result;
+  }
+}
+
+export function* occurrences(text: string, part: string): Generator<number> {
+  for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length)) yield at;
+}

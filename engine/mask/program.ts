@@ -1,0 +1,131 @@
+/**
+ * Replaces the credentials in a user's program. It reads the text around each sign of a credential and does not parse the
+ * whole, so it also masks code that is commented out. Every line keeps its number.
+ */
+import { isSecret, MaskedText, occurrences, type PasswordMasks, URL_PASSWORD } from "./passwords.ts";
+
+/** Locks call their own values "token", so that word alone is no sign. */
+const NAME =
+  "pass(?:word|wd|phrase)|(?<![a-z])(?:pass|pw|auth)|pwd|secret|(?:api|access|secret)_?key|(?:rest|api|auth|access|redis)_?token|authorization";
+/** What stands between a name and its value: a type, and `:`, `=` or a fallback's operator. */
+const BINDS = "[\"'\\]]{0,2}\\s*(?:\\??:\\s*string(?:\\s*\\|\\s*\\w+)?\\s*=|:|=(?![=>])|\\?\\?=?|\\|\\|=?)";
+
+/** An expression with a credential follows each of these. */
+const BEFORE_VALUE = [
+  new RegExp(`(?:${NAME})${BINDS}`, "gi"),
+  // A camel-case name such as `redisPass`.
+  new RegExp(`[a-z](?:Pass|Pw|Auth)${BINDS}`, "g"),
+  // Upstash takes `{ url, token }`.
+  /\burl\b[^{}]{0,300}?\btoken\s*:|\btoken\s*:(?=[^{}]{0,300}\burl\b)/g,
+  // The last argument of AUTH.
+  /(?:\.auth\(|["']auth["']\s*,)\s*(?:["'\w][^,(){}\n]{0,200},(?=\s*["'`\w]))?/gi,
+  // A URL that is built with `+`.
+  /:\/\/[^\s:/"'`]{0,200}:["'`]\s*\+(?=[^+;]{1,200}\+\s*["'`]@)/g,
+];
+
+/** The first group of each is a credential. */
+const IN_TEXT = [
+  /(?:[?&]|\w=[^\s"'`,;]{1,200}[ ;])[a-z]{0,20}password=([^\s&"'`;]+)/dgi,
+  /\brediss?:\/\/([^\s:/@"'`]+)@/dg,
+  /(?:\/\/|^ \*) *(?:export )?[A-Z_]{0,40}PASSWORD=([^\s"'`]+)/dgm,
+];
+const PRIVATE_KEY = /PRIVATE KEY-----([^]{0,10000}?)-----END/dg;
+
+const TOKEN = /\s*(?:(["'`])((?:\\[^]|(?!\1)[^\\])*)\1|([\w$]+)|([=!]==?|\S))/y;
+/** In a call or in brackets, such a string names a setting or an encoding. */
+const SETTING =
+  /^(?:[A-Z][A-Z\d]*(?:_[A-Z\d]+)+|(?:[\w./]*[./_])?(?:pass(?:word)?|secret)|PASSWORD|utf-?8|base64|hex)$/;
+
+export function maskProgram(text: string, masks: PasswordMasks): string {
+  const program = new Program(text, masks);
+  for (const { indices, index } of text.matchAll(URL_PASSWORD)) {
+    const [from = 0, to = 0] = indices?.[1] ?? [];
+    // The `@` may belong to a later string of the line.
+    const quote = /(["'`])[\w+]*$/.exec(text.slice(Math.max(0, index - 20), index))?.[1];
+    const end = quote === undefined ? to : text.lastIndexOf("@", Math.min(to, text.indexOf(quote, from) >>> 0));
+    if (end > from) program.hideTemplate(from, end);
+  }
+  for (const { indices } of IN_TEXT.flatMap((pattern) => [...text.matchAll(pattern)]))
+    program.hideTemplate(...(indices?.[1] ?? [0, 0]));
+  for (const { indices, 1: key = "" } of text.matchAll(PRIVATE_KEY))
+    for (const { index, 0: line } of key.matchAll(/(?<!\\)[\w+/=-]{4,}/g))
+      program.hide((indices?.[1]?.[0] ?? 0) + index, line.length);
+  for (const { index, 0: sign } of BEFORE_VALUE.flatMap((pattern) => [...text.matchAll(pattern)]))
+    program.hideExpression(index + sign.length);
+  for (const secret of masks.distinctive) for (const at of occurrences(text, secret)) program.hide(at, secret.length);
+  return program.masked.slice(0, text.length);
+}
+
+class Program {
+  readonly masked: MaskedText;
+  readonly #text: string;
+  readonly #masks: PasswordMasks;
+  readonly #followed = new Set<string>();
+  /** Where the strings that were read begin and end. A sign inside one of them is no code. */
+  readonly #strings: (readonly [from: number, to: number])[];
+
+  constructor(text: string, masks: PasswordMasks) {
+    [this.#text, this.#masks, this.masked] = [text, masks, new MaskedText(text)];
+    this.#strings = [...text.matchAll(/(?<!\w)(["'`])(?:\\.|(?!\1)[^\\\n])*\1/g)].map(({ index, 0: all }) => [
+      index,
+      index + all.length,
+    ]);
+  }
+
+  hide(from: number, length: number, wrap = ""): void {
+    const secret = this.#text.slice(from, from + length);
+    if (isSecret(secret) && !secret.includes("\n"))
+      this.masked.replace([{ from, to: from + length }], wrap + this.#masks.of(secret) + wrap);
+  }
+
+  /** Hides the text, and the values of the `${…}` in it. */
+  hideTemplate(from: number, to: number): void {
+    for (const { index, 0: part } of this.#text.slice(from, to).matchAll(/\$\{[^}]*\}?|(?:(?!\$\{).)+/g)) {
+      if (part.startsWith("${")) this.#hideValue(from + index + 2);
+      else this.hide(from + index, part.length);
+    }
+  }
+
+  hideExpression(start: number): void {
+    if (!this.#strings.some(([from, to]) => from < start && start < to)) this.#hideValue(start);
+  }
+
+  /** Hides the literals of the expression that begins here, and those of the constants that it names. */
+  #hideValue(start: number): void {
+    let [at, depth, before] = [start, 0, ""];
+    for (;;) {
+      TOKEN.lastIndex = at;
+      const [all, quote, content = "", name, sign = ""] = TOKEN.exec(this.#text) ?? [];
+      if (all === undefined) return;
+      const isOperand = sign === "";
+      const followsOperand = /^["\w$)\]]/.test(before);
+      const isComment = sign === "/" || (before === "" && sign === "*");
+      // A function or an object has signs of its own, and two operands in a row are two statements.
+      if (isComment || /^[{};@=]$/.test(sign) || (isOperand && followsOperand && !/^(?:await|new|as)$/.test(before)))
+        return;
+      if (depth === 0 && /[,)\]]/.test(sign)) return;
+      at += all.length;
+      const isCompared = /^[=!]=/.test(before);
+      if (content.startsWith("@") && before === "+") return;
+      if (quote !== undefined && !isCompared && !(depth > 0 && SETTING.test(content))) {
+        const from = at - 1 - content.length;
+        if (quote === "`") this.hideTemplate(from, at - 1);
+        else this.hide(from, content.length);
+      } else if (name !== undefined && /^\d{3,}$/.test(name) && before === "")
+        this.hide(at - name.length, name.length, '"');
+      else if (name !== undefined && before !== ".") this.#follow(name);
+      depth += /[([]/.test(sign) ? 1 : /[)\]]/.test(sign) ? -1 : 0;
+      before = quote === undefined ? (name ?? sign) : '"';
+    }
+  }
+
+  #follow(name: string): void {
+    if (this.#followed.has(name)) return;
+    this.#followed.add(name);
+    const declaration = new RegExp(
+      `\\b(?:const|let|var) ${name.replaceAll("$", "\\$")}(?::\\s*string)?\\s*=(?!\\s*(?:require|async|function|\\())`,
+      "g",
+    );
+    for (const { index, 0: head } of this.#text.matchAll(declaration)) this.#hideValue(index + head.length);
+  }
+}

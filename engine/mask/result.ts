@@ -1,0 +1,45 @@
+/** What the page knows about masking without an engine: which runs need it, and how to word its result. */
+import { type Micros, SECOND } from "../base/units.ts";
+import type { Branches } from "../scenario/branches.ts";
+import type { RunSpec } from "../scenario/config.ts";
+import type { Recorded } from "../sim/command.ts";
+
+/** Who has brought a secret into the run: a real client, the console or a user's program. */
+export type SecretSource = "clients" | "console" | "program";
+
+export type MaskProblem =
+  /** The masked run departs from the real one at this time. */
+  | { readonly why: "differs"; readonly at: Micros }
+  /** etcdctl took a password that the console had computed, so there is no typed text to replace. */
+  | { readonly why: "not-typed" };
+
+export type Prepared<Run> =
+  /** If `masked` is empty, `run` is the very object that was given. */
+  | { readonly ok: true; readonly run: Run; readonly masked: readonly SecretSource[] }
+  | { readonly ok: false; readonly problem: MaskProblem };
+
+/** A run that is false here has no secrets. `prepareRun` decides for the others. */
+export function mayHaveSecrets(
+  run: Branches & { readonly spec: RunSpec; readonly commands: readonly Recorded[] },
+): boolean {
+  return (
+    run.spec.config.lab?.source !== undefined ||
+    [run, ...(run.futures ?? [])].some(({ commands }) =>
+      commands.some(({ command }) => command.type === "console" || command.type === "outside"),
+    )
+  );
+}
+
+/** One sentence, in English and in Chinese. */
+export function maskProblemText(problem: MaskProblem): readonly [en: string, zh: string] {
+  if (problem.why === "not-typed")
+    return [
+      "A password of this run was computed in the console, so it cannot be masked.",
+      "这次运行的一个密码是在控制台里算出来的，无法遮盖。",
+    ];
+  const time = (problem.at / SECOND).toFixed(3);
+  return [
+    `With its secrets masked, this run would go differently from ${time} s on, because a command depends on a secret’s own text.`,
+    `遮盖之后，这次运行从 ${time} 秒起会变得不同，因为有一条命令取决于被遮盖的内容本身。`,
+  ];
+}
