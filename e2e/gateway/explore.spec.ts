@@ -47,6 +47,7 @@ test("finds the example's bug, and writes a story that the page accepts", async 
   expect(found).toMatchObject({ status: 1, error: null });
   expect(failure).toMatchObject({ status: "failed", reproduce: expect.stringContaining(`--fault "${failure.fault}"`) });
   expect(failure.summary.join("\n")).toContain("alice changed /guests/list after losing /guests/lock.");
+  expect(failure.reproduce).not.toContain("mask");
   expect(found.stderr).toContain(`lockstep.mjs open ${failure.runFile}`);
   const again = spawnSync("sh", ["-c", failure.reproduce], { cwd: installed.folder, encoding: "utf8" });
   expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);

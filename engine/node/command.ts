@@ -115,7 +115,8 @@ export function exitCodeOf(commandExitCode: number, report: Report, isStrict: bo
 }
 
 async function save(report: Report, record: RunToShare, flags: Flags): Promise<Saved> {
-  const saved = await saveRun(record, flags, log);
+  if (flags.mask === false) log("with --no-mask, the replay holds everything that the clients sent, passwords too");
+  const saved = await saveRun(record, { ...flags, mask: flags.mask !== false }, log);
   if (saved.link !== null) log(`replay: ${saved.link}`);
   if (saved.runFile !== null) {
     log(`to replay the run, drop this file on the page: ${saved.runFile}`);
@@ -125,7 +126,8 @@ async function save(report: Report, record: RunToShare, flags: Flags): Promise<S
   const [first] = report.events.filter(({ time }) => time > 0);
   if (first !== undefined)
     log(`the page's timeline is ${(first.seconds - first.time).toFixed(3)} s ahead of the times above`);
-  if (!flags.mask) log("the replay holds everything that the clients sent, passwords too; --mask hides the values");
+  if (flags.mask !== false)
+    log("values and passwords are masked in the replay (--no-mask keeps them), but keys are not");
   return saved;
 }
 

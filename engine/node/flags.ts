@@ -38,7 +38,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --max-txn-ops N               as in etcd (default: 128)
   --out FILE      where to save the run file (default: a temporary folder)
   --page URL      print a link to this Lockstep page, if the run fits in a link
-  --mask          mask values and passwords in the file and the link
+  --no-mask       keep the real values and passwords in the file and the link (default: --mask)
   -v, --version   print the version
   -h, --help      print this help`;
 
@@ -64,7 +64,7 @@ export const FLAGS = {
   "max-txn-ops": TEXT,
   out: TEXT,
   page: TEXT,
-  mask: SWITCH,
+  mask: { ...SWITCH, negatable: true },
   version: { ...SWITCH, short: "v" },
   help: { ...SWITCH, short: "h" },
 } as const;

@@ -211,15 +211,15 @@ export class SearchSession {
     const { clean } = this.findings;
     const usualHold = clean === null ? 0 : holdsOf(clean).at(-1);
     const narrative = narrativeOf(planned, trial, evidenceOf(trial.observed, clean?.workers), usualHold);
-    // The command's output may contain the values that --mask hides.
-    const message = flags.mask ? [] : errorLines.length > 0 ? errorLines : lines.slice(-OUTPUT_LINES);
+    // The command's output may contain the values that the run file masks.
+    const message = flags.mask !== false ? [] : errorLines.length > 0 ? errorLines : lines.slice(-OUTPUT_LINES);
     const story = injection && storyOf(planned.kind, narrative, injection, record, message);
     const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
     const warn = (problem: string): void => this.#warn(problem);
-    const saved = await saveRun({ ...record, story }, { ...flags, out }, warn);
+    const saved = await saveRun({ ...record, story }, { ...flags, out, mask: flags.mask !== false }, warn);
     const outputFile = await saveOutput(output.text, saved.runFile, warn);
     const own = [
-      ...(flags.mask ? ["--mask"] : []),
+      ...(flags.mask === false ? ["--no-mask"] : []),
       ...(exitCode === null ? ["--timeout", `${Math.ceil(limit)}s`] : []),
     ];
     const reproduce = lockstepLines("etcd", "--fault", fault, ...clusterArgs, ...own, "--", ...command);
