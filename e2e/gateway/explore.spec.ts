@@ -127,6 +127,24 @@ test("singles out one of two workers in one process", variantOf("finds a pause b
   expect(results.at(-1).summary.join("\n")).toMatch(/app \(worker 1\) lost job.*app \(worker 2\) acquired job/s);
 });
 
+test("no report repeats a password or a value, even one that only the clean run sent", ({ installed }) => {
+  const body = `const post = (path, body) => fetch(url.replace("kv/put", path), { method: "POST", body: JSON.stringify(body) });
+    const isStored = await post("kv/put", { key: btoa("a"), value: btoa("sample-value") }).catch(() => null);
+    if (!isStored?.ok) throw new Error(["no", "sample-value", btoa("sample-value"), process.argv[2]].join(" "));
+    await post("auth/user/add", { name: "app", password: process.argv[2] }).catch(() => null);`;
+  const command = [...program(installed, body), "sample-password"];
+  const found = explore(installed, "--jobs", "4", "--junit", "junit.xml", "--", ...command);
+  const { outputFile, runFile, reproduce } = found.results.find(
+    ({ status }: { status: string }) => status === "failed",
+  );
+  const files = [join(installed.folder, "junit.xml"), outputFile, runFile].map((path) => readFileSync(path, "utf8"));
+  for (const report of [JSON.stringify(found), ...files]) {
+    expect(report).toContain("Error: no *** *** ***");
+    expect(report).not.toMatch(/sample-|c2FtcGxl/);
+  }
+  expect(reproduce).toMatch(/app\.mjs "\*\*\*"$/);
+});
+
 test("warns if no two clients compete", ({ installed }) => {
   const found = explore(installed, "--max-runs", "1", "--", ...program(installed, 'await put("a").catch(() => null);'));
   expect(found).toMatchObject({ status: 0, warnings: [expect.stringContaining("no two clients competed")] });

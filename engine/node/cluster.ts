@@ -8,6 +8,7 @@ import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { HeadlessRun } from "../gateway/headless-run.ts";
 import type { RunNotice } from "../gateway/notices.ts";
 import { GatewaySession } from "../gateway/session.ts";
+import type { GatewayInput } from "../gateway/protocol.ts";
 import { gatewaySpec } from "../gateway/spec.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
@@ -21,7 +22,10 @@ import { Ports } from "./ports.ts";
 import { ProcessTree } from "./process-tree.ts";
 import { injectionOf, type Logged, reportOf } from "./report.ts";
 
-type Options = ReturnType<typeof checkOptions>;
+type Options = ReturnType<typeof checkOptions> & {
+  /** Receives what the clients send, even after the record is full. */
+  readonly onInputs?: (inputs: readonly GatewayInput[]) => void;
+};
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 /** In seconds. The warning repeats each time the lag doubles. */
@@ -98,6 +102,7 @@ export class HeadlessCluster implements Etcd {
       (name) => this.warn(`${name} inherits an earlier client's fault, because all eight client slots are taken`),
     );
     ports.manager = new ConnectionManager((inputs) => {
+      options.onInputs?.(inputs);
       this.#session.receive(inputs);
       this.#wake();
     }, options.maxRequestBytes);

@@ -49,6 +49,8 @@ describe("a usage error is one line and exit code 2, before the command starts",
     [["--fault", "crash n1", "--fault", "crash n9"], "--fault number 2: There is no n9"],
     [["--faults", file("bad.txt", "#\rcrash n9"), "--faults", good], "bad.txt, line 2: There is no n9"],
     [["--strict", "--faults", file("empty.txt", "# nothing")], "empty.txt contains no faults."],
+    [["--strict", "--fault", "when key k is sample-value, resume n1"], '"when key k is ***, resume n1" can never'],
+    [["--strict", "--no-mask", "--fault", "when key k is sample-value, resume n1"], "is sample-value, resume"],
     [["--fault", "pause the caller"], "does not say which caller"],
     [["--strict", "--fault", "resume n1"], '"resume n1" can never trigger'],
   ])("%j", async (args, message) => {

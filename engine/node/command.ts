@@ -1,6 +1,7 @@
 /** `lockstep etcd`: runs a simulated cluster for the duration of a command. It logs to stderr. */
 import { setFlagsFromString } from "node:v8";
 import type { Report } from "../../bin/etcd.mjs";
+import { atomsOf } from "../gateway/faults/conditions.ts";
 import { type ParsedFault, hasNoFaults, readFaults } from "../gateway/faults/file.ts";
 import { vocabulary } from "../gateway/faults/grammar.ts";
 import { FaultProblem } from "../gateway/faults/problem.ts";
@@ -28,6 +29,7 @@ import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
 import { ProcessTree } from "./process-tree.ts";
 import { type Saved, saveRun } from "./save.ts";
+import { Secrets } from "./secrets.ts";
 import { labelled } from "./shell.ts";
 
 const EXIT = { violation: 1, usage: 2, strict: 3 } as const;
@@ -92,7 +94,8 @@ async function run(line: CommandLine): Promise<number> {
 
 function checkedFaults(line: CommandLine, config: RunConfig): { faults: ParsedFault[]; warnings: string[] } {
   const sources = faultSources(line);
-  const faults = readFaults(sources, config);
+  const parsed = readFaults(sources, config);
+  const faults = line.flags.mask === false ? parsed : withoutValues(parsed);
   const empty = sources.filter(({ text }) => hasNoFaults(text));
   const warnings = [
     ...empty.map(({ name }) => `${name} contains no faults.`),
@@ -101,6 +104,15 @@ function checkedFaults(line: CommandLine, config: RunConfig): { faults: ParsedFa
   if (line.flags.strict && warnings.length > 0) throw new UsageError(warnings.join("\nlockstep: "));
   for (const warning of warnings) log(`warning: ${warning}`);
   return { faults, warnings };
+}
+
+/** The log and the report repeat a fault's line, and "key KEY is VALUE" in it names a value of the clients. */
+function withoutValues(faults: readonly ParsedFault[]): ParsedFault[] {
+  const atoms = faults.flatMap(({ trigger }) => (trigger.on === "state" ? atomsOf(trigger.predicate) : []));
+  const values = atoms.flatMap((atom) => (atom.is === "key" ? (atom.value ?? []) : []));
+  const secrets = new Secrets();
+  secrets.add({ values: new Set(values), passwords: new Set() });
+  return faults.map((fault) => ({ ...fault, label: secrets.redact(fault.label) }));
 }
 
 function pausesClient({ action }: ParsedFault): boolean {

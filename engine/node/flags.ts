@@ -38,7 +38,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --max-txn-ops N               as in etcd (default: 128)
   --out FILE      where to save the run file (default: a temporary folder)
   --page URL      print a link to this Lockstep page, if the run fits in a link
-  --no-mask       keep the real values and passwords in the file and the link (default: --mask)
+  --no-mask       keep the real values and passwords in the log, the file and the link (default: --mask)
   -v, --version   print the version
   -h, --help      print this help`;
 

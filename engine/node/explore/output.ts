@@ -1,5 +1,6 @@
-/** Keeps a command's output, and picks the lines that are worth showing. */
+/** Keeps a command's output, and picks the lines that are worth showing. No text leaves it unredacted. */
 import { stripVTControlCharacters } from "node:util";
+import type { Secrets } from "../secrets.ts";
 
 /** In UTF-16 code units. Of a longer output, the beginning and the end are kept. */
 const KEPT_MAX = 2 ** 25;
@@ -28,8 +29,15 @@ export class Output {
   #tailLength = 0;
   #omitted = 0;
   #recent = "";
+  readonly #secrets: Secrets;
+  #redacted: string | undefined;
+
+  constructor(secrets: Secrets) {
+    this.#secrets = secrets;
+  }
 
   readonly add = (chunk: string): void => {
+    this.#redacted = undefined;
     const recent = this.#recent + chunk;
     this.hasCachedGoTest ||= recent.includes("(cached)") && GO_CACHED.test(recent);
     this.#recent = recent.slice(-2 * LINE_LENGTH_MAX);
@@ -43,12 +51,23 @@ export class Output {
   };
 
   get text(): string {
-    const gap = this.#omitted === 0 ? "" : `\n[${this.#omitted} characters are left out]\n`;
-    return this.#head + gap + this.#tail.join("");
+    return (this.#redacted ??= this.#secrets.redact(this.#kept));
+  }
+
+  /** A line that was cut is left out, because a part of a secret would not be recognised. */
+  get #kept(): string {
+    const [head, tail] = [this.#head, this.#tail.join("")];
+    if (this.#omitted === 0) return head + tail;
+    const [before, after] = [head.slice(0, head.lastIndexOf("\n") + 1), afterFirstLine(tail)];
+    const omitted = this.#omitted + head.length - before.length + tail.length - after.length;
+    return `${before}[${omitted} characters are left out]\n${after}`;
   }
 
   get lastLine(): string | undefined {
-    return plainLines(this.#recent).at(-1);
+    const kept = this.#kept;
+    return plainLines(this.#secrets.redact(kept.length > SEARCHED ? afterFirstLine(kept.slice(-SEARCHED)) : kept)).at(
+      -1,
+    );
   }
 
   /** The last lines that are not empty, without colours or other control characters. */
@@ -74,6 +93,7 @@ export class Output {
   }
 }
 
+const afterFirstLine = (text: string): string => text.replace(/^.*\n?/, "");
 const indentOf = (line: string): number => line.length - line.trimStart().length;
 
 function plainLines(text: string): string[] {

@@ -5,6 +5,7 @@ import { HeadlessRun } from "../../gateway/headless-run.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
 import { maskedRun, runFilePieces, unmaskedRun } from "../report.ts";
+import { Secrets } from "../secrets.ts";
 import { type PlannedRun, plannedRunsOf } from "./planned-runs.ts";
 import { jsonReport } from "./json.ts";
 import { junitReport } from "./junit.ts";
@@ -119,7 +120,7 @@ describe("the reports", () => {
 });
 
 it("the output's tail is short and plain, and remembers a cached go test", () => {
-  const tail = new Output();
+  const tail = new Output(new Secrets());
   for (const chunk of [
     "ok  \tlock\t(cac",
     "hed)\n",
@@ -141,7 +142,7 @@ it.each([
   ],
   ["Java", "java.lang.IllegalStateException: two\n\tat Error.main", ["java.lang.IllegalStateException: two"]],
 ])("the error of %s is found above a long footer, and the whole output is kept", (_runner, error, expected) => {
-  const output = new Output();
+  const output = new Output(new Secrets());
   const text = `${"starting\n".repeat(9_000)}${error}\n${"# fail 1\n# duration_ms 3\n".repeat(20)}`;
   for (const chunk of text.match(/.{1,999}/gs) ?? []) output.add(chunk);
   expect([output.errorLines, output.text === text]).toEqual([expected, true]);

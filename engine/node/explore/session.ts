@@ -4,7 +4,7 @@ import { stopObstacles } from "../client-signals.ts";
 import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
 import { saveOutput, saveRun } from "../save.ts";
-import { shellLine } from "../shell.ts";
+import { Secrets } from "../secrets.ts";
 import { evidenceOf, hasCompetition } from "./evidence/reader.ts";
 import {
   type PlannedRun,
@@ -55,6 +55,8 @@ export class SearchSession {
   errorOutput: Pick<Output, "lines" | "errorLines"> | undefined;
   readonly #settings: Settings;
   readonly #printer: Printer;
+  /** Those of all runs so far, because a fault can keep a value that the test prints from reaching the cluster. */
+  readonly #secrets = new Secrets();
   readonly #aborter = new AbortController();
   readonly #startedMs = performance.now();
   /** Results are reported in order, although saving a run file takes time. */
@@ -90,8 +92,9 @@ export class SearchSession {
   }
 
   async #runClean(): Promise<CleanRun | null> {
-    const { command, timeout } = this.#settings;
-    this.#printer.log(`running without faults: ${shellLine(command)}`);
+    const { timeout } = this.#settings;
+    // The command line may contain a password, which is not known until a client has sent it.
+    this.#printer.log("running the command without faults");
     const trial = await this.#runTrial({
       fault: null,
       limit: timeout ?? CLEAN_RUN_LIMIT,
@@ -179,7 +182,7 @@ export class SearchSession {
   async #runTrial(request: TrialRequest): Promise<Trial | null> {
     const { signal } = this.#aborter;
     this.findings.runs += 1;
-    const trial = await runTrial(this.#settings, request, signal).catch((error: unknown) => {
+    const trial = await runTrial(this.#settings, request, signal, this.#secrets).catch((error: unknown) => {
       this.stop(error instanceof Error ? error.message : String(error));
       return null;
     });
@@ -211,8 +214,7 @@ export class SearchSession {
     const { clean } = this.findings;
     const usualHold = clean === null ? 0 : holdsOf(clean).at(-1);
     const narrative = narrativeOf(planned, trial, evidenceOf(trial.observed, clean?.workers), usualHold);
-    // The command's output may contain the values that the run file masks.
-    const message = flags.mask !== false ? [] : errorLines.length > 0 ? errorLines : lines.slice(-OUTPUT_LINES);
+    const message = errorLines.length > 0 ? errorLines : lines.slice(-OUTPUT_LINES);
     const story = injection && storyOf(planned.kind, narrative, injection, record, message);
     const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
     const warn = (problem: string): void => this.#warn(problem);
@@ -222,7 +224,8 @@ export class SearchSession {
       ...(flags.mask === false ? ["--no-mask"] : []),
       ...(exitCode === null ? ["--timeout", `${Math.ceil(limit)}s`] : []),
     ];
-    const reproduce = lockstepLines("etcd", "--fault", fault, ...clusterArgs, ...own, "--", ...command);
+    const redacted = command.map((arg) => this.#secrets.redact(arg));
+    const reproduce = lockstepLines("etcd", "--fault", fault, ...clusterArgs, ...own, "--", ...redacted);
     return { narrative, exitCode, output: lines, errorLines, outputFile, reproduce, ...saved };
   }
 

@@ -32,7 +32,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…). For loca
   --json            print a report on standard output; everything else goes to standard error
   --junit FILE      write a JUnit XML report
   --out FILE        where to save the first confirmed failure's run file (default: a temporary folder)
-  --no-mask         keep the real values and passwords in run files and links (default: --mask)
+  --no-mask         keep the real values and passwords in reports, run files and links (default: --mask)
   --seed, --members, --release, --ports, --cert-file, --key-file, --allow-host, --page,
   --quota-backend-bytes, --max-request-bytes, --max-txn-ops
                     as in ${lockstepLine("etcd", "--help")}
