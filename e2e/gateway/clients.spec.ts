@@ -83,8 +83,8 @@ test("the Go lock survives a leader crash, and the printed link replays that on 
 });
 
 test("lockstep etcd exits with its command's exit code, or reports the error", { tag: "@quick" }, async ({ start }) => {
-  const exits = lockstepEtcd("--fault", "at 1s, heal", "--", process.execPath, "-e", "process.exit(5)");
-  expect(await start(exits)).toEqual(ended(5, "never triggered: at 1s, heal"));
+  const exits = lockstepEtcd("--fault", "at 1s, crash n1", "--", process.execPath, "-e", "process.exit(5)");
+  expect(await start(exits)).toEqual(ended(5, "never triggered: at 1s, crash n1"));
   expect(await start(lockstepEtcd("--", "./no-such-program"))).toEqual(ended(127, "command not found"));
   expect(await start(lockstepEtcd("--fault", "at 1s, crash n7"))).toEqual(ended(2, "--fault: There is no n7"));
 });
@@ -93,7 +93,7 @@ test("lockstep etcd passes arguments unchanged, with or without the separator", 
   const args = ["TestA|TestB", String.raw`C:\Program Files\锁`, '"%PATH%" ^&', "", "--seed"];
   const echo = [process.execPath, "-p", "JSON.stringify(process.argv.slice(1))", ...args];
   for (const command of [["--", ...echo], echo])
-    expect(await start(lockstepEtcd(...command))).toEqual(ended(0, JSON.stringify(args)));
+    expect(await start(lockstepEtcd("--no-strict", ...command))).toEqual(ended(0, JSON.stringify(args)));
 });
 
 test("with a certificate, the ports also accept TLS", async ({ start }) => {

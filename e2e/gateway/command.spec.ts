@@ -19,14 +19,15 @@ function lockstepEtcd(...args: readonly string[]): string[] {
   return [LOCKSTEP, "etcd", "--out", runFile(), ...args];
 }
 
-test("a run without a client says that it tested nothing, and fails under --strict", async () => {
+test("a run without a client says that it tested nothing, and fails", async () => {
   const child = spawn(
     process.execPath,
-    lockstepEtcd("--strict", "--json", "--fault", "kill leader", ...node("console.log('mine')")),
+    lockstepEtcd("--json", "--fault", "kill leader", ...node("console.log('mine')")),
   );
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
   expect(code).toBe(3);
   expect(stderr).toMatch(/mine\n[^]*lockstep: this run tested nothing: no client connected.*\n$/);
+  expect(stderr).toMatch(/exit code 3, because no client connected: .*--no-strict/);
   expect(stderr).not.toContain("invariants");
   expect(JSON.parse(stdout)).toMatchObject({
     exitCode: 3,
@@ -94,7 +95,7 @@ test("etcdctl works with --endpoints, and a new process is not cut off with the 
   const PATH = [dirname(installed("etcdctl")), process.env["PATH"]].join(delimiter);
   const script = `mkfifo "$0"; etcdctl lock --ttl 2 /l > "$0" & read -r key < "$0"; etcdctl put held 1; kill -9 $!; wait
     etcdctl --endpoints="$ETCD_ENDPOINTS" lock /l echo second`;
-  const fault = ["--strict", "--fault", "when key held exists, isolate the holder"];
+  const fault = ["--fault", "when key held exists, isolate the holder"];
   const command = lockstepEtcd(...fault, "--", installed("bash"), "-c", script, test.info().outputPath("fifo"));
   const { code, output } = await start([process.execPath, ...command], { PATH });
   expect({ code, output }).toEqual({
@@ -110,10 +111,7 @@ test("of two etcd3 candidates, one is the holder and one a waiter", async ({ sta
     const all = [0, 1].map(() => child_process.spawn(process.execPath, ["-e", ${JSON.stringify(candidate)}], { stdio: [0, 1, 2, "ipc"] }));
     for (const one of all) one.on("message", () => ++elected === 2 && all.forEach((each) => each.kill()))`;
   const fault = "when a client holds the lock and a client waits for the lock for 500ms, isolate the holder";
-  const { code, output } = await start([
-    process.execPath,
-    ...lockstepEtcd("--strict", "--fault", fault, ...node(parent)),
-  ]);
+  const { code, output } = await start([process.execPath, ...lockstepEtcd("--fault", fault, ...node(parent))]);
   expect({ code, output }).toEqual({
     code: 0,
     output: expect.stringMatching(/isolate the holder \(node( 2)?\)\n[^]*1 lock lost\n$/),

@@ -145,15 +145,36 @@ test("no report repeats a password or a value, even one that only the clean run 
   expect(reproduce).toMatch(/app\.mjs "\*\*\*"$/);
 });
 
-test("warns if no two clients compete", ({ installed }) => {
-  const found = explore(installed, "--max-runs", "1", "--", ...program(installed, 'await put("a").catch(() => null);'));
-  expect(found).toMatchObject({ status: 0, warnings: [expect.stringContaining("no two clients competed")] });
+test("fails if no two clients compete, in JSON and JUnit too", ({ installed }) => {
+  const command = program(installed, 'await put("a").catch(() => null);');
+  const found = explore(installed, "--max-runs", "1", "--junit", "junit.xml", "--", ...command);
+  expect(found).toMatchObject({ status: 2, exitCode: 2, error: expect.stringContaining("No two clients competed") });
+  expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toMatch(/errors="1".*No two clients competed/s);
+});
+
+test("a partial search passes if the clients compete under a fault that it left out", ({ installed }) => {
+  // The clean run and the one fault's run have a single worker.
+  const body = `${LOCK}
+    await Promise.all((run > 2 ? [1, 2] : [1]).map(() => withLock(50, () => sleep(100)))).catch(() => null);`;
+  const found = explore(installed, "--max-runs", "1", "--", ...program(installed, body));
+  expect([found.status, found.stderr]).toEqual([
+    0,
+    expect.stringContaining("competed only with a fault that was left"),
+  ]);
 });
 
 test("two shards plan each fault once between them", ({ installed }) => {
   const command = program(installed, 'await put("a").catch(() => null);');
   const planOf = (...flags: string[]): string[] => {
-    const { status, results, untried } = explore(installed, "--max-runs", "2", ...flags, "--", ...command);
+    const { status, results, untried } = explore(
+      installed,
+      "--max-runs",
+      "2",
+      ...flags,
+      "--no-strict",
+      "--",
+      ...command,
+    );
     expect(status).toBe(0);
     const faults: string[] = [...results.map(({ fault }: { fault: string }) => fault), ...untried];
     // The length of the short delay follows each clean run's timing.

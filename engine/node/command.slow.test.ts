@@ -15,7 +15,7 @@ import type { ProcessId } from "../sim/command.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
 import { nameInTasklist, pidInNetstat } from "./client-identity.ts";
 import { startEtcd } from "./cluster.ts";
-import { etcdCommand, exitCodeOf } from "./command.ts";
+import { etcdCommand, exitCodeOf, shortfallOf } from "./command.ts";
 import { ConnectionManager } from "./connection-manager.ts";
 import { alwaysPassesEndpoints } from "./etcdctl-env.ts";
 import { readCommandLine } from "./flags.ts";
@@ -48,11 +48,11 @@ describe("a usage error is one line and exit code 2, before the command starts",
     [["--faults", good, "--fault", "bad", "--"], 'lockstep: --fault: Cannot read "bad"'],
     [["--fault", "crash n1", "--fault", "crash n9"], "--fault number 2: There is no n9"],
     [["--faults", file("bad.txt", "#\rcrash n9"), "--faults", good], "bad.txt, line 2: There is no n9"],
-    [["--strict", "--faults", file("empty.txt", "# nothing")], "empty.txt contains no faults."],
-    [["--strict", "--fault", "when key k is sample-value, resume n1"], '"when key k is ***, resume n1" can never'],
-    [["--strict", "--no-mask", "--fault", "when key k is sample-value, resume n1"], "is sample-value, resume"],
+    [["--faults", file("empty.txt", "# nothing")], "empty.txt contains no faults."],
+    [["--fault", "when key k is sample-value, resume n1"], '"when key k is ***, resume n1" can never'],
+    [["--no-mask", "--fault", "when key k is sample-value, resume n1"], "is sample-value, resume"],
     [["--fault", "pause the caller"], "does not say which caller"],
-    [["--strict", "--fault", "resume n1"], '"resume n1" can never trigger'],
+    [["--fault", "resume n1"], '"resume n1" can never trigger'],
   ])("%j", async (args, message) => {
     let printed = "";
     const stderr = vi.spyOn(process.stderr, "write").mockImplementation((text, done: unknown) => {
@@ -143,21 +143,24 @@ it("the library reports events under their standard names and their aliases", as
   });
   expect(injections).toEqual([injection]);
   expect(report.lag).toBeGreaterThan(0.5);
-  expect(lastLine(report)).toBe("1 fault injected, 2 never triggered, 1 lock lost");
+  expect(lastLine(report, true)).toBe("1 fault injected, 2 never triggered, 1 lock lost");
 
-  const codes = (changes: Partial<Report>, code = 0): number[] =>
-    [false, true].map((isStrict) => exitCodeOf(code, { ...report, untriggered: [], ...changes }, isStrict));
-  expect([codes({}), codes({ untriggered: ["x"] }), codes({ isFull: true }), codes({ clients: [] })]).toEqual([
-    [0, 0],
-    [0, 3],
-    [0, 3],
-    [0, 3],
+  /** With --no-strict, with neither flag, and with --strict. */
+  const codes = (changes: Partial<Report>, code = 0, isTest = true): string => {
+    const changed = { ...report, untriggered: [], ...changes };
+    return [false, undefined, true]
+      .map((strict) => exitCodeOf(code, changed, shortfallOf(changed, isTest, strict)))
+      .join("");
+  };
+  expect([codes({}), codes({ injected: [] }), codes({ clients: [] }, 0, false)]).toEqual(["000", "000", "000"]);
+  expect([codes({ untriggered: ["x"] }), codes({ clients: [] }), codes({ isFull: true })]).toEqual([
+    "033",
+    "033",
+    "003",
   ]);
-  expect([codes({ isFull: true }, 7), codes({ isFull: true, violation: "x" })]).toEqual([
-    [7, 7],
-    [1, 1],
-  ]);
-  expect(lastLine({ ...report, injected: [] })).toBe("this run tested nothing: no fault was injected");
+  expect([codes({ clients: [] }, 7), codes({ clients: [], violation: "x" })]).toEqual(["777", "111"]);
+  expect(lastLine({ ...report, injected: [], untriggered: [] }, true)).toBe("0 faults injected, 1 lock lost");
+  expect(lastLine({ ...report, injected: [] }, true)).toBe("this run tested nothing: no fault was injected");
 });
 
 it("a run file written in chunks has the same text", async () => {

@@ -25,7 +25,7 @@ import {
   timeoutIn,
 } from "./flags.ts";
 import { lockstepLines } from "./launcher.ts";
-import { eventLogger, findings, lastLine, whyUntested } from "./log.ts";
+import { count, eventLogger, findings, lastLine, whyUntested } from "./log.ts";
 import { checkOptions } from "./options.ts";
 import { ProcessTree } from "./process-tree.ts";
 import { type Saved, saveRun } from "./save.ts";
@@ -83,10 +83,13 @@ async function run(line: CommandLine): Promise<number> {
   const report = await cluster.stop();
   for (const finding of findings(report)) log(finding);
   const saved = await save(report, cluster.record, flags);
-  const exitCode = exitCodeOf(commandExitCode, report, flags.strict === true);
-  await write(process.stderr, `lockstep: ${lastLine(report)}`);
+  const isTest = command.length > 0 || faults.length > 0 || flags.strict === true;
+  const shortfall = shortfallOf(report, isTest, flags.strict);
+  const exitCode = exitCodeOf(commandExitCode, report, shortfall);
+  if (commandExitCode === 0 && exitCode === EXIT.strict) log(`exit code ${exitCode}, because ${shortfall}`);
+  await write(process.stderr, `lockstep: ${lastLine(report, isTest)}`);
   if (flags.json) {
-    const facts = { exitCode, commandExitCode, testedNothing: whyUntested(report), warnings };
+    const facts = { exitCode, commandExitCode, testedNothing: whyUntested(report, isTest), warnings };
     await write(process.stdout, JSON.stringify({ ...facts, ...report, ...saved }, withoutAliases));
   }
   return exitCode;
@@ -101,7 +104,8 @@ function checkedFaults(line: CommandLine, config: RunConfig): { faults: ParsedFa
     ...empty.map(({ name }) => `${name} contains no faults.`),
     ...unreachableFaults(faults, config.members, stopObstacles(line.command.length > 0)),
   ];
-  if (line.flags.strict && warnings.length > 0) throw new UsageError(warnings.join("\nlockstep: "));
+  if (line.flags.strict !== false && warnings.length > 0)
+    throw new UsageError(`${warnings.join("\nlockstep: ")} Correct the faults, or add --no-strict to run anyway.`);
   for (const warning of warnings) log(`warning: ${warning}`);
   return { faults, warnings };
 }
@@ -119,11 +123,24 @@ function pausesClient({ action }: ParsedFault): boolean {
   return "target" in action && isClient(action.target) && clientStopOf(action) === "pause";
 }
 
-export function exitCodeOf(commandExitCode: number, report: Report, isStrict: boolean): number {
+/**
+ * Why the run fails even if its command succeeded, and what to do about that. Null if there is no such reason.
+ *
+ * @param strict undefined if neither `--strict` nor `--no-strict` is given
+ */
+export function shortfallOf(report: Report, isTest: boolean, strict: boolean | undefined): string | null {
+  if (!isTest || strict === false) return null;
+  const optOut = "or add --no-strict to accept such a run";
+  if (report.clients.length === 0) return `no client connected: connect to the members in ETCD_ENDPOINTS, ${optOut}`;
+  if (report.untriggered.length > 0)
+    return `${count(report.untriggered.length, "fault", "faults")} never triggered: compare each trigger with the keys, names and times of the run, ${optOut}`;
+  return strict && report.isFull ? "the recording hit its size limit: shorten the test, or leave out --strict" : null;
+}
+
+export function exitCodeOf(commandExitCode: number, report: Report, shortfall: string | null): number {
   if (commandExitCode !== 0) return commandExitCode;
   if (report.violation !== null) return EXIT.violation;
-  const isIncomplete = report.untriggered.length > 0 || report.clients.length === 0 || report.isFull;
-  return isStrict && isIncomplete ? EXIT.strict : 0;
+  return shortfall === null ? 0 : EXIT.strict;
 }
 
 async function save(report: Report, record: RunToShare, flags: Flags): Promise<Saved> {

@@ -14,17 +14,19 @@ const EXAMPLE_FAULT = "when a client holds the lock, crash the leader";
 
 export const helpText = (): string => `Usage: lockstep etcd [flags] [-- COMMAND …]
 
-  ${lockstepLine("etcd", "--strict", "--fault", EXAMPLE_FAULT, "--", "go", "test", "-count=1", "./...")}
+  ${lockstepLine("etcd", "--fault", EXAMPLE_FAULT, "--", "go", "test", "-count=1", "./...")}
 
 Starts a simulated etcd cluster, runs the command against it, and exits with the command's exit code.
+If the command succeeded but a fault never triggered or no client connected, the exit code is 3.
+A fault that can never trigger gives 2 at once.
 Without a command it serves until Ctrl+C. The command finds the members in ETCDCTL_ENDPOINTS and
 ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
 
   --fault LINE    a fault such as "after 2s, kill the leader"; repeatable
   --faults FILE   a file with one fault per line; repeatable
   --list-faults   print the syntax of fault lines, after checking any that are given
-  --strict        exit 3 if the command succeeded but a fault never triggered, no client connected or
-                  the recording hit its size limit; exit 2 at once if a fault can never trigger
+  --no-strict     only warn if a fault never triggers or no client connects
+  --strict        also exit 3 if the recording hit its size limit
   --json          print a report on standard output; the command's output goes to standard error
   --timeout TIME  kill the command after this time, such as 90s, and exit 124
   --seed N        random seed for the cluster's timeouts, delays and ids (default: 1)
@@ -49,7 +51,7 @@ export const FLAGS = {
   faults: LIST,
   fault: LIST,
   "list-faults": SWITCH,
-  strict: SWITCH,
+  strict: { ...SWITCH, negatable: true },
   json: SWITCH,
   timeout: TEXT,
   seed: TEXT,

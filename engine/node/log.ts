@@ -45,10 +45,15 @@ export function describeLockEvent({ type, client, lock, held, by = "", key = "" 
   return sentence.slice(0, -".".length);
 }
 
-/** Why the run says nothing about fault tolerance, or null if it does. */
-export function whyUntested({ clients, injected }: Report): string | null {
+/**
+ * Why the run tested nothing of what it was asked to, or null.
+ *
+ * @param isTest false for a session that only serves, with neither a command nor a fault
+ */
+export function whyUntested({ clients, injected, untriggered }: Report, isTest: boolean): string | null {
+  if (!isTest) return null;
   if (clients.length === 0) return "no client connected";
-  return injected.length === 0 ? "no fault was injected" : null;
+  return injected.length === 0 && untriggered.length > 0 ? "no fault was injected" : null;
 }
 
 export function findings({ clients, untriggered, stuck, isFull, lag, violation, invariants }: Report): string[] {
@@ -69,8 +74,8 @@ export function count(n: number, one: string, many: string): string {
   return `${n} ${n === 1 ? one : many}`;
 }
 
-export function lastLine(report: Report): string {
-  const why = whyUntested(report);
+export function lastLine(report: Report, isTest: boolean): string {
+  const why = whyUntested(report, isTest);
   if (why === "no client connected")
     return `this run tested nothing: ${why} (does the command read ETCD_ENDPOINTS, and was its result cached?)`;
   if (why !== null) return `this run tested nothing: ${why}`;

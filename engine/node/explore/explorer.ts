@@ -78,6 +78,12 @@ export class Explorer {
     });
   }
 
+  /** Runs the command with a fault, without judging the result. */
+  async probe(planned: PlannedRun): Promise<Trial | null> {
+    const fault = this.faultOf(planned);
+    return await this.#start(`checking whether clients can compete: ${fault.line}`, fault, planned.seconds);
+  }
+
   faultOf(planned: PlannedRun): NonNullable<TrialRequest["fault"]> {
     const selector = selectorOf(planned.site, this.#names.of(planned.site));
     return { line: faultLine(planned, selector), selector };

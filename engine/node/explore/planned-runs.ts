@@ -78,6 +78,12 @@ export function plannedRunsOf(clean: CleanRun, kinds: readonly Kind[]): PlannedR
   );
 }
 
+/** The faults that are most likely to make clients compete: they hold up one client, if possible until a rival acts. */
+export function stallsOf(cases: readonly PlannedRun[]): PlannedRun[] {
+  const stalls = cases.filter(({ kind, seconds }) => seconds > 0 && kind !== "leader-crash");
+  return stalls.toSorted((a, b) => Number(b.until === "released") - Number(a.until === "released"));
+}
+
 /** The takes of the locks that several workers took, or else all. A library may also lease keys of its own. */
 export function contendedTakes({ takes }: Pick<CleanRun, "takes">): CleanRun["takes"] {
   const first = new Map(takes.map(({ lock, worker }) => [lock, worker]));

@@ -16,6 +16,7 @@ import {
   holdsOf,
   isInShard,
   shortHoldWarning,
+  stallsOf,
   TTL_MAX,
 } from "./planned-runs.ts";
 import { CACHED, Explorer } from "./explorer.ts";
@@ -41,6 +42,11 @@ const CLEAN_RUN_LIMIT = 600;
 const LAG_WARNING = 0.5;
 /** A clean run shows its progress after this many seconds. */
 const QUIET_START = 3;
+/** The most extra runs that a partial search makes to learn whether clients can compete. */
+const PROBES_MAX = 2;
+const NO_COMPETITION =
+  "No two clients competed for a key in any run, so this search did not test a lock. " +
+  "Let two clients ask for the lock at the same time, or add --no-strict if the test uses no lock.";
 
 export interface Printer {
   /** Prints a line with the program's name. */
@@ -83,12 +89,35 @@ export class SearchSession {
     const clean = await this.#runClean();
     if (clean === null) return;
     const { findings } = this;
-    const cases = this.#plan(clean);
-    await this.#search(clean, cases);
-    if (!findings.hasCompeted && findings.count("failed") === 0)
-      this.#warn("no two clients competed for a key in any run, so this search did not test a lock");
-    if (findings.count("not-tested") === findings.results.length && !findings.isEmptyShard)
-      this.stop("No fault could be tested, so this search says nothing about the command.");
+    const { all, own } = this.#plan(clean);
+    const explorer = await this.#search(clean, own);
+    if (findings.isEmptyShard || findings.error !== null || findings.count("failed") > 0) return;
+    if (findings.count("not-tested") === findings.results.length)
+      return this.stop("No fault could be tested, so this search says nothing about the command.");
+    if (findings.hasCompeted) return;
+    if (this.#settings.flags.strict === false)
+      return this.#warn("no two clients competed for a key in any run, so this search did not test a lock");
+    const tried = new Set(findings.results.map(({ planned }) => planned));
+    if (
+      !(await this.#competesUnder(
+        all.filter((planned) => !tried.has(planned)),
+        explorer,
+      ))
+    )
+      this.stop(NO_COMPETITION);
+  }
+
+  /** `--shard` and `--max-runs` may have left out the only faults under which the clients meet. */
+  async #competesUnder(leftOut: readonly PlannedRun[], explorer: Explorer): Promise<boolean> {
+    for (const planned of stallsOf(leftOut).slice(0, PROBES_MAX)) {
+      const [trial, { line }] = [await explorer.probe(planned), explorer.faultOf(planned)];
+      if (trial === null) return false;
+      if (trial.exitCode !== 0) this.#warn(`the command ${endingOf(trial)} with a fault that was left out: ${line}`);
+      if (!this.findings.hasCompeted) continue;
+      this.#warn(`clients competed only with a fault that was left out: ${line}`);
+      return true;
+    }
+    return false;
   }
 
   async #runClean(): Promise<CleanRun | null> {
@@ -110,7 +139,8 @@ export class SearchSession {
     return problem === null ? { ...evidenceOf(trial.observed), seconds: trial.seconds } : null;
   }
 
-  #plan(clean: CleanRun): PlannedRun[] {
+  /** @returns the faults of the whole search, and those of this shard */
+  #plan(clean: CleanRun): Record<"all" | "own", PlannedRun[]> {
     const { kinds, shard } = this.#settings;
     const { findings } = this;
     const [{ sites, total }, { log, print }] = [clean.calls, this.#printer];
@@ -137,10 +167,10 @@ export class SearchSession {
     findings.planned = Math.min(own.length, PLANNED_RUNS_MAX);
     findings.isEmptyShard = own.length === 0 && all.length > 0;
     if (shard !== null) log(`shard ${shard.index}/${shard.count} has ${own.length} of the ${all.length} faults`);
-    return own.slice(0, PLANNED_RUNS_MAX);
+    return { all, own: own.slice(0, PLANNED_RUNS_MAX) };
   }
 
-  async #search(clean: CleanRun, cases: readonly PlannedRun[]): Promise<void> {
+  async #search(clean: CleanRun, cases: readonly PlannedRun[]): Promise<Explorer> {
     const { jobs, maxRuns, confirmations, flags } = this.#settings;
     const { findings } = this;
     const chosen = cases.slice(0, maxRuns);
@@ -177,6 +207,7 @@ export class SearchSession {
     await explorer.search(chosen);
     await this.#reported;
     findings.untried = [...remaining, ...cases.slice(chosen.length)].map((planned) => explorer.faultOf(planned).line);
+    return explorer;
   }
 
   async #runTrial(request: TrialRequest): Promise<Trial | null> {

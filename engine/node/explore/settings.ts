@@ -29,6 +29,7 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…). For loca
   --shard I/N       try the Ith of N parts of the search, such as 2/4
   --kill-clients    also kill the caller
   --expire-leases   also expire the caller's lease early; these two faults fail many correct tests
+  --no-strict       only warn if no two clients compete, as in a test that uses no lock
   --json            print a report on standard output; everything else goes to standard error
   --junit FILE      write a JUnit XML report
   --out FILE        where to save the first confirmed failure's run file (default: a temporary folder)
@@ -39,9 +40,10 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…). For loca
   -v, --version     print the version
   -h, --help        print this help
 
-Exit code: 0 if nothing was found, 1 for a confirmed failure, 2 if the search could not run or was interrupted.`;
+Exit code: 0 if nothing was found, 1 for a confirmed failure, 2 if the search could not run, was interrupted,
+or tested nothing: no fault could be injected, or no two clients competed.`;
 
-const { fault: _fault, faults: _faults, "list-faults": _list, strict: _strict, ...SHARED } = ETCD_FLAGS;
+const { fault: _fault, faults: _faults, "list-faults": _list, ...SHARED } = ETCD_FLAGS;
 const FLAGS = {
   ...SHARED,
   all: { type: "boolean" },
