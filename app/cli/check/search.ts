@@ -3,7 +3,7 @@ import { availableParallelism } from "node:os";
 import { present } from "../../../engine/base/assert.ts";
 import type { LabConfig } from "../../../engine/labs/config.ts";
 import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
-import { STALLED, type Untested } from "../../../engine/labs/own/source.ts";
+import type { Untested } from "../../../engine/labs/own/source.ts";
 import type { RunToShare } from "../../../engine/scenario/run-file.ts";
 import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
 import { jobsToRepeat } from "../../../engine/verify/search/lab/stalls.ts";
@@ -20,7 +20,8 @@ import {
   type SearchResults,
 } from "../../../engine/verify/search/report-card.ts";
 import type { Installed } from "./installed.ts";
-import { Stalled, Thread } from "./thread.ts";
+import { Thread } from "./thread.ts";
+import { Stalled } from "./watchdog.ts";
 import type { WorkerApi } from "./worker.ts";
 
 /** Each thread repeats the runs without faults, so more would gain little. */
@@ -75,7 +76,7 @@ async function measure(program: string | LabConfig, thread: Thread, options: Own
 }
 
 function stalled(source: string, error: unknown): Checked {
-  if (error instanceof Stalled) return { source, problem: STALLED };
+  if (error instanceof Stalled) return { source, problem: { untested: error.message, line: 0 } };
   throw error;
 }
 

@@ -14,18 +14,16 @@ import { lockFunctionsIn, ownLab, type OwnOptions } from "../../../engine/verify
 import { installRuntime } from "../runtime.ts";
 import { ignoredOptionIn } from "./ignored-options.ts";
 import { logsOf } from "./logs.ts";
+import { type Deadline, turnBudget } from "./watchdog.ts";
 
 export interface WorkerData {
   /** The folder of the runtime's files. */
   readonly assets: string;
-  /** Its one number grows as each turn of a guest begins and ends, so it is odd during a turn. */
-  readonly turns: Int32Array;
+  readonly deadline: Deadline;
 }
 
-const { assets, turns } = workerData as WorkerData;
-const ready = installRuntime(assets).then(
-  ({ interpreter }) => (interpreter.onTurn = () => void Atomics.add(turns, 0, 1)),
-);
+const { assets, deadline } = workerData as WorkerData;
+const ready = installRuntime(assets);
 
 let search: LabSearch | undefined;
 
@@ -60,5 +58,8 @@ export type WorkerApi = typeof API;
 
 // An exception ends the thread, and the command reports it.
 parentPort?.on("message", ([name, args]: [keyof WorkerApi, never[]]) => {
-  void ready.then(() => parentPort?.postMessage((API[name] as (...all: never[]) => unknown)(...args)));
+  void ready.then(({ interpreter }) => {
+    interpreter.onTurn = turnBudget(deadline);
+    return parentPort?.postMessage((API[name] as (...all: never[]) => unknown)(...args));
+  });
 });
