@@ -8,25 +8,55 @@ it.each([
   ["redis", "3.1.2", "4.0.0", ["NX", "XX", "EX", "PX", "EXAT", "PXAT"]],
   ["redis", "4.7.1", "5.0.0", ["condition", "expiration"]],
   ["@redis/client", "1.6.1", "5.0.0", ["condition", "expiration"]],
-  ["ioredis", "4.28.5", "5.0.0", ["socketTimeout", "blockingTimeout"]],
-  ["pg", "7.18.2", "8.0.0", ["lock_timeout"]],
-  ["redlock", "4.2.0", "5.0.0-beta.2", ["automaticExtensionThreshold"]],
-  ["redis-semaphore", "4.1.0", "5.0.0", ["acquireAttemptsLimit", "acquiredExternally", "externallyAcquiredIdentifier"]],
-])("%s %s ignores options that %s has: %j", (name, older, newer, options) => {
+  ["redis", "5.9.0", "5.10.0", ["matchValue"]],
+  ["@redis/client", "5.9.0", "5.10.0", ["matchValue"]],
+  ["ioredis", "4.24.6", "4.25.0", ["commandTimeout"]],
+  ["ioredis", "5.3.2", "5.4.0", ["socketTimeout"]],
+  ["ioredis", "5.8.2", "5.9.0", ["blockingTimeout"]],
+  ["pg", "7.2.0", "7.3.0", ["statement_timeout"]],
+  ["pg", "7.6.1", "7.7.0", ["query_timeout"]],
+  ["pg", "7.16.1", "7.17.0", ["idle_in_transaction_session_timeout"]],
+  ["pg", "8.7.3", "8.8.0", ["lock_timeout"]],
+  ["redlock", "4.2.0", "5.0.0-beta.1", ["automaticExtensionThreshold"]],
+  ["redis-semaphore", "3.2.1", "4.1.0", ["onLockLost"]],
+  ["redis-semaphore", "5.1.0", "5.2.0", ["acquireAttemptsLimit"]],
+  ["redis-semaphore", "5.2.0", "5.3.0", ["externallyAcquiredIdentifier"]],
+  ["redis-semaphore", "5.3.1", "5.4.0", ["identifierSuffix"]],
+  ["redis-semaphore", "5.4.0", "5.5.0", ["identifier", "acquiredExternally"]],
+])("%s %s ignores options that came with %s: %j", (name, older, since, options) => {
   for (const option of options) {
-    const source = `import "${name}";\nclient.set(k, v, { other, ${option} });`;
-    expect(ignoredOptionIn(source, { [name]: older })?.untested).toContain(
-      `${name} ${older}, which ignores the option ${option}.`,
-    );
-    expect(ignoredOptionIn(source, { [name]: newer })).toBeUndefined();
+    const source = `import "${name}";\nconst options = { other, ${option} };
+      client.set(k, v, options); new Mutex(client, k, options);`;
+    const { untested } = ignoredOptionIn(source, { [name]: older }) ?? {};
+    expect(untested).toContain(`${name} ${older}, which ignores the option ${option}.`);
+    expect(untested).toContain(`upgrade to version ${since} or later.`);
+    expect(ignoredOptionIn(source, { [name]: since })).toBeUndefined();
   }
 });
 
 it.each([
-  ["redis", "4.7.1", "condition", "Write { NX: true, PX: ms }, or upgrade to version 5 or later."],
-  ["pg", "7.18.2", "lock_timeout", "Remove the option, or upgrade to version 8 or later."],
-])("names the remedy for %s %s and %s", (name, version, option, remedy) => {
-  expect(ignoredOptionIn(`import "${name}"; f({ ${option}: "NX" });`, { [name]: version })?.untested).toContain(remedy);
+  ["redis", "4.0.0-rc.0", "NX", false],
+  ["redis", "4.0.0-rc.0", "condition", true],
+  ["redis", "5.0.0-next.7", "condition", false],
+  ["@redis/client", "2.0.0-next.4", "condition", false],
+  ["@redis/client", "5.9.0-beta.2", "matchValue", true],
+  ["ioredis", "5.0.0-beta.4", "socketTimeout", true],
+  ["ioredis", "5.10.0", "blockingTimeout", false],
+  ["ioredis", "6.0.0-beta.1", "blockingTimeout", false],
+  ["redlock", "5.0.0-beta.2", "automaticExtensionThreshold", false],
+])("%s %s ignores %s: %s", (name, version, option, isIgnored) => {
+  const found = ignoredOptionIn(`import "${name}"; client.set(k, v, { ${option} });`, { [name]: version });
+  expect(found !== undefined).toBe(isIgnored);
+});
+
+it.each([
+  ["redis", "4.7.1", 'condition: "NX"', "Write { NX: true, PX: ms }, or upgrade to version 5.0.0 or later."],
+  ["@redis/client", "1.6.1", 'condition: "NX"', "Write { NX: true, PX: ms }, or upgrade to version 5.0.0 or later."],
+  ["redis", "3.1.2", 'condition: "NX"', "Do without the option, or upgrade to version 5.0.0 or later."],
+  ["ioredis", "4.0.0", "commandTimeout, socketTimeout, blockingTimeout", "upgrade to version 5.9.0 or later."],
+  ["redis-semaphore", "5.0.0", "acquireAttemptsLimit, acquiredExternally", "upgrade to version 5.5.0 or later."],
+])("names a remedy that is enough for %s %s and %s", (name, version, fields, remedy) => {
+  expect(ignoredOptionIn(`import "${name}"; f({ ${fields} });`, { [name]: version })?.untested).toContain(remedy);
 });
 
 it.each<readonly [string, number]>([

@@ -1,4 +1,5 @@
 /** Finds options that work in a check, but that the older library of the user's project would silently drop. */
+import { lt, satisfies } from "semver";
 import { readModule } from "../../../engine/guest/paste/module.ts";
 import { nameOf, Uses } from "../../../engine/guest/paste/uses.ts";
 import { CompileError } from "../../../engine/guest/translate.ts";
@@ -6,42 +7,63 @@ import { lineOf, type Node, nodeIn, nodesIn } from "../../../engine/guest/tree.t
 import { driverOffset, splitSource } from "../../../engine/labs/own/driver.ts";
 import type { Untested } from "../../../engine/labs/own/source.ts";
 import { librariesIn, type Package, packagesIn } from "../../../engine/systems/all/libraries.ts";
-import { type Installed, installedName, majorOf } from "./installed.ts";
+import { type Installed, installedName } from "./installed.ts";
 
 interface NewerOptions {
   readonly packages: readonly Package[];
-  /** The first major version that has the options. */
-  readonly since: number;
+  /** The first release that has the options. */
+  readonly since: string;
+  /** The range of earlier prereleases that have them too. */
+  readonly previews?: string;
   readonly names: readonly string[];
   /** Finds the options among the fields of these names. Without it, the name alone is telling. */
   readonly isOption?: (field: Node, uses: Uses) => boolean;
-  readonly remedy?: string;
+  /** What to write instead, and the range of releases that understand it. */
+  readonly instead?: { readonly text: string; readonly range: string };
 }
 
+const NODE_REDIS: readonly Package[] = ["redis", "@redis/client"];
+
+/**
+ * Each version is from the package's changelog or its published source. No later release has removed any of these.
+ * A library's newest options come first, so that the upgrade which the report names is enough for all that are used.
+ */
 const NEWER_OPTIONS: readonly NewerOptions[] = [
-  { packages: ["redis"], since: 4, names: ["NX", "XX", "PX", "EX", "PXAT", "EXAT"] },
+  { packages: NODE_REDIS, since: "5.10.0", names: ["matchValue"], isOption: isPassedToSet },
   {
-    packages: ["redis", "@redis/client"],
-    since: 5,
+    packages: NODE_REDIS,
+    since: "5.0.0",
+    previews: "2.0.0-next.4 || >=5.0.0-next.5",
     names: ["condition", "expiration"],
-    isOption: (field, uses) => hasSetValue(field, uses) || isPassedTo(/^set$/i, 2, field, uses),
-    remedy: "Write { NX: true, PX: ms }",
+    isOption: (field, uses) => hasSetValue(field, uses) || isPassedToSet(field, uses),
+    // `redis` 4 uses `@redis/client` 1.
+    instead: { text: "Write { NX: true, PX: ms }", range: "1 || 4" },
   },
-  { packages: ["ioredis"], since: 5, names: ["socketTimeout", "blockingTimeout"] },
-  { packages: ["pg"], since: 8, names: ["lock_timeout"] },
-  { packages: ["redlock"], since: 5, names: ["automaticExtensionThreshold"] },
+  { packages: ["redis"], since: "4.0.0", previews: ">=4.0.0-next.4", names: ["NX", "XX", "PX", "EX", "PXAT", "EXAT"] },
+  { packages: ["ioredis"], since: "5.9.0", names: ["blockingTimeout"] },
+  { packages: ["ioredis"], since: "5.4.0", names: ["socketTimeout"] },
+  { packages: ["ioredis"], since: "4.25.0", names: ["commandTimeout"] },
+  { packages: ["pg"], since: "8.8.0", names: ["lock_timeout"] },
+  { packages: ["pg"], since: "7.17.0", names: ["idle_in_transaction_session_timeout"] },
+  { packages: ["pg"], since: "7.7.0", names: ["query_timeout"] },
+  { packages: ["pg"], since: "7.3.0", names: ["statement_timeout"] },
+  { packages: ["redlock"], since: "5.0.0-beta.1", names: ["automaticExtensionThreshold"] },
+  { packages: ["redis-semaphore"], since: "5.5.0", names: ["acquiredExternally"] },
   {
     packages: ["redis-semaphore"],
-    since: 5,
-    names: ["acquireAttemptsLimit", "acquiredExternally", "externallyAcquiredIdentifier"],
-  },
-  {
-    packages: ["redis-semaphore"],
-    since: 5,
+    since: "5.5.0",
     names: ["identifier"],
     isOption: (field, uses) => isPassedTo(/(Mutex|Semaphore)$/, 2, field, uses),
   },
+  { packages: ["redis-semaphore"], since: "5.4.0", names: ["identifierSuffix"] },
+  { packages: ["redis-semaphore"], since: "5.3.0", names: ["externallyAcquiredIdentifier"] },
+  { packages: ["redis-semaphore"], since: "5.2.0", names: ["acquireAttemptsLimit"] },
+  { packages: ["redis-semaphore"], since: "4.1.0", names: ["onLockLost"] },
 ];
+
+function isPassedToSet(field: Node, uses: Uses): boolean {
+  return isPassedTo(/^set$/i, 2, field, uses);
+}
 
 function hasSetValue(field: Node, uses: Uses): boolean {
   const values = uses.originsOf(nodeIn(field, "value") ?? nodeIn(field, "right") ?? field);
@@ -78,18 +100,23 @@ function fieldIn(text: string, { names, isOption = () => true }: NewerOptions): 
 export function ignoredOptionIn(source: string, installed: Installed): Untested | undefined {
   const { module, driver = "" } = splitSource(source);
   // Version 4 of redlock runs itself, so it drops the same options in the check.
-  const used = packagesIn(source).filter((name) => !librariesIn(source, [name]).includes("redlock4"));
+  const used = packagesIn(source)
+    .filter((name) => !librariesIn(source, [name]).includes("redlock4"))
+    .map((name) => installedName(name, installed));
   for (const options of NEWER_OPTIONS) {
-    const { packages, since, remedy = "Remove the option" } = options;
-    const name = used
-      .map((one) => installedName(one, installed))
-      .find((one) => packages.includes(one as Package) && majorOf(installed[one] ?? "") < since);
-    if (name === undefined) continue;
+    const { packages, since, previews = since, instead } = options;
+    const [name, version] =
+      Object.entries(installed).find(
+        ([one, its]) =>
+          used.includes(one) && packages.includes(one as Package) && lt(its, since) && !satisfies(its, previews),
+      ) ?? [];
+    if (version === undefined) continue;
+    const remedy = instead && satisfies(version, instead.range) ? instead.text : "Do without the option";
     const inModule = fieldIn(module, options);
     const field = inModule ?? fieldIn(driver, options);
     if (field !== undefined)
       return {
-        untested: `Your project has ${name} ${installed[name]}, which ignores the option ${nameOf(field)}. A result with the newer version that runs here would not hold for it. ${remedy}, or upgrade to version ${since} or later.`,
+        untested: `Your project has ${name} ${version}, which ignores the option ${nameOf(field)}. A result with the newer version that runs here would not hold for it. ${remedy}, or upgrade to version ${since} or later.`,
         line: lineOf(field) + (inModule ? 0 : driverOffset(source)),
       };
   }

@@ -28,7 +28,7 @@ it("reads the nearest version of each library, and skips one that is no version 
     "node_modules/etcd3": undefined,
     "node_modules/express": "5.0.0",
   });
-  expect(installedFor(file)).toStrictEqual({ redis: "4.7.1", "@upstash/redis": "10.0.0-rc.1+build" });
+  expect(installedFor(file)).toStrictEqual({ redis: "4.7.1", "@upstash/redis": "10.0.0-rc.1" });
 });
 
 it.each([
@@ -59,26 +59,31 @@ it("marks the module, so that a draft of its driver stays unedited", () => {
   expect(splitSource(marked)).toEqual({ module: "f();\n// lockstep: redlock 4\n", driver });
 });
 
-it("names only the libraries that ran in another major version", () => {
+it("names only the libraries that ran in another version", () => {
   const source = 'import "redis"; import "redlock"; // lockstep: redlock 4';
   const runtime = { redis: "6.4.0", redlock: "5.0.0", redlock4: "4.2.0", pg: "8.23.1" };
-  expect(otherVersionsIn(source, runtime, { redis: "4.7.1", redlock: "4.1.0", pg: "7.0.0" })).toEqual([
+  expect(otherVersionsIn(source, runtime, { redis: "4.7.1", redlock: "4.2.0", pg: "7.0.0" })).toEqual([
     { name: "redis", installed: "4.7.1", tested: "6.4.0" },
   ]);
 });
 
-it.each([
+it.each<[string, Record<string, string>, object[]]>([
   ['import "redis";', { "@redis/client": "1.6.1" }, [{ name: "@redis/client", installed: "1.6.1", tested: "6.4.0" }]],
   [
     'import "redis"; import "@redis/client";',
     { "@redis/client": "1.6.1" },
     [{ name: "@redis/client", installed: "1.6.1", tested: "6.4.0" }],
   ],
-  ['import "redis";', { redis: "6.0.0", "@redis/client": "1.6.1" }, []],
+  ['import "redis";', { redis: "6.4.0", "@redis/client": "1.6.1" }, []],
+  ...["5.4.0", "5.8.1", "5.8.0-beta.1"].map((installed): [string, Record<string, string>, object[]] => [
+    'import "ioredis";',
+    { ioredis: installed },
+    [{ name: "ioredis", installed, tested: "5.8.0" }],
+  ]),
   ['import "ioredis";', { ioredis: "10.0.0" }, [{ name: "ioredis", installed: "10.0.0", tested: "5.8.0" }]],
   ['import "ioredis";', { "@redis/client": "1.6.1" }, []],
   ['import "pg";', { pg: "7.0.0" }, []],
-  ['import "ioredis"; upstash(redis);', { ioredis: "4.0.0", "@upstash/redis": "1.20.0" }, []],
+  ['import "ioredis"; upstash(redis);', { ioredis: "4.0.0", "@upstash/redis": "1.41.2" }, []],
   [
     'import "ioredis"; upstash(redis);',
     { "@upstash/redis": "2.0.0" },

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
+import { major, satisfies, valid } from "semver";
 import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
 import {
   librariesIn,
@@ -21,14 +22,12 @@ export interface OtherVersion {
 }
 
 const UPSTASH = "@upstash/redis";
-/** The version that the driver's `upstash` imitates. */
+/** The version that the driver's `upstash` imitates, with any patch number. */
 const UPSTASH_VERSION = "1.41";
-
-export const majorOf = (version: string): number => Number.parseInt(version, 10);
 
 function versionIn(manifest: string): string | undefined {
   try {
-    return /^v?(\d[\w.+-]*)$/.exec(JSON.parse(readFileSync(manifest, "utf8")).version)?.[1];
+    return valid(JSON.parse(readFileSync(manifest, "utf8")).version) ?? undefined;
   } catch {
     return undefined;
   }
@@ -59,7 +58,7 @@ export function otherVersionsIn(source: string, runtime: Installed, installed: I
   );
   return [...new Map(ran)].flatMap(([name, tested]) => {
     const version = installed[name];
-    const isOther = version !== undefined && tested !== undefined && majorOf(version) !== majorOf(tested);
+    const isOther = version !== undefined && tested !== undefined && !satisfies(version, tested);
     return isOther ? { name, installed: version, tested } : [];
   });
 }
@@ -67,7 +66,7 @@ export function otherVersionsIn(source: string, runtime: Installed, installed: I
 /** Versions 4 and 5 of `redlock` can both run, so this marks the source with the installed one, unless it names one. */
 export function withInstalledRedlock(source: string, file: string): string {
   if (!packagesIn(source).includes("redlock") || markedRedlock(source) !== undefined) return source;
-  const isOlder = majorOf(installedFor(file)["redlock"] ?? "5") < 5;
+  const isOlder = major(installedFor(file)["redlock"] ?? "5.0.0") < 5;
   // In the driver, the marker would count as the user's edit.
   const { module, driver } = splitSource(source);
   return isOlder ? joinSource({ module: withRedlock(module, "4"), driver }) : source;
