@@ -34,7 +34,7 @@ process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
   if (error.code !== "EPIPE") throw error;
 });
 
-// For `check`, exit code 1 means that the lock is violated.
+// For `check`, exit code 1 means that the lock has failed.
 await main(process.argv.slice(2)).catch((error) => exitWith(error, process.argv[2] === "check" ? 2 : 1));
 
 /** @param {string[]} args */

@@ -55,11 +55,12 @@ test("the guide's lock is violated between its check and its set, and its run fi
 
 test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({ installed }) => {
   test.slow();
-  const run = (name: string, ...flags: string[]) => check(installed, shape(name), "--fail-on", "mistakes", ...flags);
+  const run = (name: string, ...flags: string[]) => check(installed, shape(name), ...flags);
   expect(run("textbook.js")).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^(?!.*Sentinel).*no mistake found, 3 limits/s),
   });
+  expect(run("textbook.js", "--fail-on", "violations").status).toBe(1);
   const { status, stdout } = run("blind-delete-try-once.js", "--json", "--allow", "never-released");
   const worded = { message: expect.any(String), remedy: expect.any(String) };
   const { mistakes, limits } = JSON.parse(stdout) as Report;
@@ -82,10 +83,23 @@ test(
     test.slow();
     const program = readFileSync(join(ROOT, "engine/labs/own/starting-points/redis-buggy.txt"), "utf8");
     const withSentinels = program.replace("new Redis()", 'new Redis({ sentinels: [{ host: "s" }], name: "main" })');
-    const { status, stdout } = check(installed, withSentinels, "--fail-on", "mistakes");
+    const { status, stdout } = check(installed, withSentinels);
     expect(status).toBe(1);
     expect(stdout).toMatch(/alone causes? exit code 1\. To accept .*--allow deletes-other.*\n$/);
     expect(stdout).toContain("Discovery through Sentinel is not simulated");
+  },
+);
+
+test(
+  "a lock that is never released gets no pass if the servers do not show the holder",
+  variantOf("CI passes a sound lock"),
+  ({ installed }) => {
+    test.slow();
+    const program = sample("redis-expiry-in-value.js").replace(/await redis\.eval\(RELEASE.*/, "");
+    expect(check(installed, program)).toMatchObject({
+      status: 2,
+      stdout: expect.stringMatching(/\nNo verdict: .*--allow .*never-released.*\n$/),
+    });
   },
 );
 
@@ -119,7 +133,11 @@ test("the types of lockstep/lab are published", ({ installed: { project } }) => 
 
 test("the watchdog stops a built-in function that never ends", ({ installed }) => {
   const result = check(installed, clientOf("new Array(2 ** 32 - 1).includes(1);"));
-  expect(result).toMatchObject({ status: 2, stdout: "Not tested.\n", stderr: expect.stringContaining("real time") });
+  expect(result).toMatchObject({
+    status: 2,
+    stdout: "Not tested.\n",
+    stderr: expect.stringContaining("processor time"),
+  });
 });
 
 for (const [name, exitCode, lostAfterPause, errors] of [
@@ -129,7 +147,7 @@ for (const [name, exitCode, lostAfterPause, errors] of [
 ] as const)
   test(`${name} gets its verdict`, variantOf("the guide's lock is violated"), ({ installed }) => {
     test.setTimeout(240_000);
-    const { status, stdout } = check(installed, sample(name), "--json");
+    const { status, stdout } = check(installed, sample(name), "--json", "--fail-on", "violations");
     const report = JSON.parse(stdout) as Report;
     const isLost = report.counterexamples.some(
       ({ fault, property }) => fault === "pause" && property === "stale-write",

@@ -43,7 +43,7 @@ test(
     for (const [args, status, output] of [
       [["export", "figure-8", "a.png"], 0, /a\.png/],
       [["export", "lose-a-write", "kit/"], 0, /challenge="lose-a-write"/],
-      [["check", "lock.ts", "--out", "run.json"], 1, /Violated/],
+      [["check", "lock.ts", "--fail-on", "violations", "--out", "run.json"], 1, /Violated/],
       [["etcd", "--no-strict", "--", process.execPath, "-p", "6 * 7"], 0, /42/],
       [["explore", "--", process.execPath, example, "buggy"], 1, /FAILED in run/],
     ] as const) {

@@ -34,14 +34,16 @@ docs/guides/check-your-lock.md has examples.
 
   --print-driver   print the drafted driver, and do not search
   --driver FILE    call the module with this driver, whose guesses then count as facts
-  --fail-on WHAT   "violations" (default): a mistake or any violated cell; "mistakes": only a mistake
+  --fail-on WHAT   "mistakes" (default): only a mistake; "violations": also any violated cell
   --allow KIND     accept a deliberate mistake, such as never-released; repeatable
   --work TIME      the least time that work() must be able to take, such as 30s (default: 500ms)
   --json           print the report as JSON
   --out FILE       save the first mistake's run, or else the smallest counterexample, as a run file
+  --no-mask        keep the program's credentials in the run file
   -h, --help       print this help
 
-Exit code: 0 if the lock passes, 1 if it fails, 2 if it could not be tested to the end.`;
+Exit code: 0 if the lock passes, 1 if it fails, 2 if it could not be tested to the end. By default,
+a lock passes if it has no mistake, and the limits of its kind explain the violated cells.`;
 
 const FLAGS = {
   "print-driver": { type: "boolean" },
@@ -51,6 +53,7 @@ const FLAGS = {
   work: { type: "string" },
   json: { type: "boolean" },
   out: { type: "string" },
+  mask: { type: "boolean", negatable: true },
   help: { type: "boolean", short: "h" },
 } as const;
 
@@ -60,6 +63,7 @@ interface Options {
   readonly program: CheckOptions;
   readonly isJson: boolean;
   readonly out: string | undefined;
+  readonly mask: boolean;
 }
 
 /** @param assets the folder of the worker and the runtime */
@@ -67,14 +71,14 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
   try {
     const { flags: given, operands } = readArguments(args, FLAGS);
     const [file] = operands;
-    const { json, out, work, help, driver: driverFile, "fail-on": failOn = "violations" } = given;
+    const { json, out, mask = true, work, help, driver: driverFile, "fail-on": failOn = "mistakes" } = given;
     if (help) return (console.log(HELP), 0);
     if (file === undefined || operands.length > 1) throw new UsageError(`Name one file.\n\n${HELP}`);
     if (out !== undefined) checkWritable(out, "--out");
     if (out !== undefined && resolve(out) === resolve(file)) throw new UsageError("--out would overwrite the program.");
     if (out !== undefined && driverFile !== undefined && resolve(out) === resolve(driverFile))
       throw new UsageError("--out would overwrite the driver.");
-    const failsOnCells = oneOf("--fail-on", failOn, ["violations", "mistakes"]) === "violations";
+    const failsOnCells = oneOf("--fail-on", failOn, ["mistakes", "violations"]) === "violations";
     const allowed = (given.allow ?? [])
       .flatMap((kinds) => kinds.split(","))
       .map((kind) => oneOf("--allow", kind, MISTAKE_KINDS));
@@ -88,7 +92,7 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
       if (other !== undefined) throw new UsageError(`--print-driver cannot be combined with --${other}.`);
       return await printDriver(paths, assets, program);
     }
-    return await checkFile(paths, assets, { failsOnCells, allowed, program, isJson: json === true, out });
+    return await checkFile(paths, assets, { failsOnCells, allowed, program, isJson: json === true, out, mask });
   } catch (error) {
     // Node would exit with 1 after an error of ours, which CI would take for a verdict.
     console.error(error instanceof UsageError ? error.message : error);
@@ -169,11 +173,11 @@ async function checkOne(
 }
 
 /** @returns the run file, or null if none was saved */
-async function save(checked: Checked | undefined, { out }: Options): Promise<string | null> {
+async function save(checked: Checked | undefined, { out, mask }: Options): Promise<string | null> {
   if (out === undefined) return null;
   const recording = checked?.searched?.recording;
   if (recording === undefined) console.error(`There is no counterexample to save in ${out}.`);
-  const saved = recording && (await saveRun(recording, { out }, console.error));
+  const saved = recording && (await saveRun(recording, { out, mask }, console.error));
   return saved ? saved.runFile : null;
 }
 

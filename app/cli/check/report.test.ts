@@ -45,11 +45,21 @@ function checked(runs: LabTrialResult[] | undefined, lab = LAB, examples: Exampl
 const report = (given: Checked, driverFile?: string) =>
   reportOf({ file: "lock.js", driverFile }, given, null, ["never-released"], { ioredis: "4.0.0" });
 
+/** The servers do not show the holder, so most kinds of mistake cannot be looked for. */
+function hidden(runs: LabTrialResult[]): Checked {
+  const results = madeUpResults([runs], { baselines: [run({ atRisk: [] })], isHolderHidden: true });
+  return { source: SOURCE.text, searched: { lab: LAB, results, examples: [], recording: undefined } };
+}
+
 const problem = { untested: "Too much memory.", line: 2 };
 
 it.each<[string, Checked, string, number, number]>([
   ["a sound lock", checked([run()]), "no-violation", 0, 0],
   ["a limit that violates a cell", checked([OVERLAP]), "violated", 1, 0],
+  ["a violated cell that nothing explains", checked([run({ failures: [failureOf("overlap")] })]), "violated", 1, 2],
+  ["a hidden holder and no violated cell", hidden([run()]), "no-violation", 0, 0],
+  ["a hidden holder and a presumed limit", hidden([OVERLAP]), "violated", 1, 2],
+  ["a hidden holder and a mistake", hidden([OVERLAP, mistaken("half-fenced")]), "violated", 1, 1],
   ["a mistake that violates no cell", checked([mistaken("no-grant")]), "violated", 1, 1],
   ["an allowed mistake", checked([mistaken("never-released")]), "no-violation", 0, 0],
   ["an allowed mistake and a violated cell", checked([mistaken("never-released"), OVERLAP]), "violated", 1, 0],
@@ -59,6 +69,12 @@ it.each<[string, Checked, string, number, number]>([
 ])("the verdict and the exit codes by --fail-on, for %s", (_, given, ...expected) => {
   const made = report(given);
   expect([made.verdict, exitCodeOf(made, true), exitCodeOf(made, false)]).toEqual(expected);
+});
+
+it("a hidden holder passes once every mistake that could not be looked for is allowed", () => {
+  const made = report(hidden([OVERLAP]));
+  expect(exitCodeOf({ ...made, allowed: made.unchecked }, false)).toBe(0);
+  expect(exitCodeOf({ ...made, allowed: made.unchecked.slice(1) }, false)).toBe(2);
 });
 
 it.each<[Checked, object | null]>([
@@ -190,6 +206,7 @@ it("errors that differ only in numbers count once for each run, and the most fre
 const FUNCTIONS = {
   sound: checked([run()]),
   limited: checked([OVERLAP]),
+  hidden: hidden([OVERLAP]),
   buggy: checked([mistaken("no-grant")]),
   allowed: checked([mistaken("never-released")]),
   untested: { source: "", problem },
@@ -198,6 +215,7 @@ const FUNCTIONS = {
 it.each<[(keyof typeof FUNCTIONS)[], number, number, string[]]>([
   [["sound", "sound"], 0, 0, []],
   [["sound", "limited"], 1, 0, []],
+  [["limited", "hidden"], 1, 2, []],
   [["sound", "untested"], 2, 2, []],
   [["limited", "untested"], 1, 2, []],
   [["untested", "sound", "buggy"], 1, 1, ["no-grant"]],

@@ -88,7 +88,7 @@ export interface Report {
   /** The kinds of mistake that `--allow` accepts, and those that could not be looked for. */
   readonly allowed: readonly MistakeKind[];
   readonly unchecked: readonly MistakeKind[];
-  /** The libraries that are installed in another major version than the one that ran. */
+  /** The libraries that are installed in another version than the one that ran. */
   readonly otherVersions: readonly OtherVersion[];
   readonly lab: {
     readonly system: string;
@@ -199,9 +199,19 @@ export function reportOf(
   };
 }
 
-export function exitCodeOf({ verdict, mistakes, allowed }: Report, failsOnCells: boolean): number {
+/** The kinds of mistake that may be behind a violated cell without being reported, unless `--allow` accepts them. */
+export function suspectsIn({ card, mistakes, limits, unchecked, allowed }: Report): MistakeKind[] {
+  if (!card.some(({ verdict }) => verdict === "violated")) return [];
+  const isExplained = mistakes.length + limits.length > 0;
+  return [...unchecked, ...(isExplained ? [] : (["unexplained"] as const))].filter((kind) => !allowed.includes(kind));
+}
+
+export function exitCodeOf(report: Report, failsOnCells: boolean): number {
+  const { verdict, mistakes, allowed } = report;
   if (verdict === "not-tested") return NOT_TESTED;
-  return Number(failsOnCells ? verdict === "violated" : mistakes.some(({ kind }) => !allowed.includes(kind)));
+  if (failsOnCells) return Number(verdict === "violated");
+  if (mistakes.some(({ kind }) => !allowed.includes(kind))) return 1;
+  return suspectsIn(report).length > 0 ? NOT_TESTED : 0;
 }
 
 /** The report of the function that decides the exit code, with the mistakes of all. A failure outranks a question. */
@@ -212,7 +222,7 @@ export function moduleReportOf(
   const deciding =
     functions.find((one) => exitCodeOf(one, false) === 1) ??
     functions.find((one) => exitCodeOf(one, failsOnCells) === 1) ??
-    functions.find(({ verdict }) => verdict === "not-tested") ??
+    functions.find((one) => exitCodeOf(one, failsOnCells) === NOT_TESTED) ??
     functions.find(({ verdict }) => verdict === "violated") ??
     functions[0];
   const { function: _, ...report } = present(deciding, "a function");

@@ -21,6 +21,8 @@ it.each([
     runs: 1,
     card: [{ verdict: cell }],
     mistakes,
+    limits: [],
+    unchecked: [],
     allowed: ["no-grant"],
   };
   expect(
@@ -71,6 +73,7 @@ const UNRELEASED = {
   remedy: "Release it.",
 } as const;
 const NO_GRANT = { ...UNRELEASED, kind: "no-grant" } as const;
+const LIMIT = { kind: "server-clock", line: null, message: "It jumps.", remedy: "Slew it." } as const;
 const VIOLATED = [cell("None", "held"), cell("None", "violated")];
 const NO_PROOF =
   "“Held” means no violation in these runs. It is not a proof. Not tried: combined faults, other seeds, clock drift, disk loss.";
@@ -104,9 +107,23 @@ it.each<[Partial<Report>, boolean, string]>([
   [
     { card: VIOLATED },
     true,
-    "Violated: 1 cell, in a search of 1,200 runs. To accept the limits, add --fail-on mistakes.",
+    "Violated: 1 cell, in a search of 1,200 runs. With --fail-on violations, the limits fail a lock too.",
   ],
-  [{ card: VIOLATED }, false, "No mistake in 1,200 runs."],
+  [
+    { card: VIOLATED, limits: [LIMIT] },
+    false,
+    "No mistake in 1,200 runs. The limits of this kind of lock explain the 1 violated cell.",
+  ],
+  [
+    {
+      card: VIOLATED,
+      limits: [LIMIT],
+      unchecked: ["no-grant", "deletes-other", "never-released"],
+      allowed: ["no-grant"],
+    },
+    false,
+    "No verdict: 1 violated cell in 1,200 runs, and a mistake cannot be ruled out as the cause. If you have ruled it out yourself, add --allow deletes-other,never-released.",
+  ],
   [{ card: VIOLATED, mistakes: [UNRELEASED], allowed: ["never-released"] }, false, "No other mistake in 1,200 runs."],
   [
     { card: VIOLATED, mistakes: [UNRELEASED] },
@@ -152,10 +169,7 @@ it.each<[Partial<Report>, string]>([
     "(never-released, allowed)\n  A keeps it.",
   ],
   [{ unchecked: ["no-grant", "never-expires"] }, "could not be looked for: no-grant, never-expires."],
-  [
-    { limits: [{ kind: "server-clock", line: null, message: "It jumps.", remedy: "Slew it." }] },
-    "this kind\n  It jumps.\n    Slew it.",
-  ],
+  [{ limits: [LIMIT] }, "this kind\n  It jumps.\n    Slew it."],
   [{ counterexamples: [LOGGED as never] }, "smallest counterexample: B enters.\n  1.500 s  A logs: got it"],
   [
     { errors: ERRORS },

@@ -3,7 +3,15 @@ import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import { present } from "../../../engine/base/assert.ts";
 import { PROPERTIES } from "../../../engine/verify/search/report-card.ts";
-import { exitCodeOf, type FunctionReport, type Report, type ReportedCell, type ReportedError } from "./report.ts";
+import {
+  exitCodeOf,
+  type FunctionReport,
+  NOT_TESTED,
+  type Report,
+  type ReportedCell,
+  type ReportedError,
+  suspectsIn,
+} from "./report.ts";
 import type { Located } from "./source.ts";
 
 const WORDS = SEARCH_MESSAGES.en;
@@ -120,7 +128,8 @@ function howToAllow(mistakes: Report["mistakes"]): string {
     : `The mistakes alone cause exit code 1. To accept them, add ${flags}.`;
 }
 
-function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOnCells: boolean): string {
+function closingLine(report: Report, failsOnCells: boolean): string {
+  const { verdict, card, runs, mistakes, allowed } = report;
   if (verdict === "not-tested")
     return mistakes.length > 0 && runs === 0
       ? "No verdict until the question is answered. The answer does not affect what was found above."
@@ -128,15 +137,20 @@ function closingLine({ verdict, card, runs, mistakes, allowed }: Report, failsOn
   const search = count(runs, "run");
   const open = mistakes.filter(({ kind }) => !allowed.includes(kind));
   const cells = card.filter((cell) => cell.verdict === "violated").length;
+  const suspects = suspectsIn(report);
   if (open.length > 0) {
     const counts = `${count(open.length, "mistake")} and ${count(cells, "violated cell")}`;
     const failed = `Failed: ${counts}, in a search of ${search}.`;
-    return failsOnCells && cells > 0 ? failed : `${failed} ${howToAllow(open)}`;
+    return (failsOnCells && cells > 0) || suspects.length > 0 ? failed : `${failed} ${howToAllow(open)}`;
   }
   if (cells === 0) return `No violation in ${search}.`;
-  return failsOnCells
-    ? `Violated: ${count(cells, "cell")}, in a search of ${search}. To accept the limits, add --fail-on mistakes.`
-    : `No ${mistakes.length > 0 ? "other " : ""}mistake in ${search}.`;
+  const violated = count(cells, "violated cell");
+  if (failsOnCells)
+    return `Violated: ${count(cells, "cell")}, in a search of ${search}. With --fail-on violations, the limits fail a lock too.`;
+  if (suspects.length > 0)
+    return `No verdict: ${violated} in ${search}, and a mistake cannot be ruled out as the cause. If you have ruled it out yourself, add --allow ${suspects.join(",")}.`;
+  const [other, causes] = mistakes.length > 0 ? ["other ", " and the allowed mistakes"] : ["", ""];
+  return `No ${other}mistake in ${search}. The limits of this kind of lock${causes} explain the ${violated}.`;
 }
 
 const versionLine = ({ name, installed, tested }: Report["otherVersions"][number]): string =>
@@ -207,7 +221,9 @@ export const functionHeading = (place: string, index: number, total: number): st
 function outcomeOf(report: Report, failsOnCells: boolean): string {
   const { verdict, mistakes, allowed, card } = report;
   if (verdict === "not-tested") return "not tested";
-  if (exitCodeOf(report, failsOnCells) === 0) return "passed";
+  const code = exitCodeOf(report, failsOnCells);
+  if (code === 0) return "passed";
+  if (code === NOT_TESTED) return "no verdict";
   const kinds = new Set(mistakes.map(({ kind }) => kind).filter((kind) => !allowed.includes(kind)));
   const cells = card.filter((cell) => cell.verdict === "violated").length;
   return kinds.size > 0 ? `failed (${[...kinds].join(", ")})` : `no mistake, but ${count(cells, "violated cell")}`;
