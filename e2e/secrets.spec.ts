@@ -111,12 +111,15 @@ test("check and export mask a program's password, unless they are told not to", 
 }) => {
   test.slow();
   const text = (name: string) => decodedText(readFileSync(join(folder, name), "utf8"));
-  writeFileSync(join(folder, "lock.js"), PROGRAM);
-  lockstep("check", "lock.js", "--out", "masked.json");
+  // The report quotes the line of the mistake, and the logs.
+  writeFileSync(join(folder, "lock.js"), PROGRAM.replace("await cache.del(", `console.log("${PASSWORD}"), $&`));
+  const { stdout, stderr } = lockstep("check", "lock.js", "--out", "masked.json");
+  expect(stdout).toContain('console.log("masked-1")');
+  expect(stdout + stderr).not.toContain(PASSWORD);
   expect(text("masked.json")).toContain("default:masked-1@");
   writeFileSync(
     join(folder, "plain.json"),
-    readFileSync(join(folder, "masked.json"), "utf8").replace("masked-1", PASSWORD),
+    readFileSync(join(folder, "masked.json"), "utf8").replaceAll("masked-1", PASSWORD),
   );
 
   for (const out of ["kit/", "a.html"]) expect(lockstep("export", "plain.json", out).status).toBe(0);

@@ -4,8 +4,8 @@ import { SUPPLIED_PASSWORD } from "../systems/etcd/core/shell/printed.ts";
 /** A mask is one word for a shell, a URL and a string literal, so that a reader can log in with it. */
 const MASK = /^masked-\d+$/;
 const MASKS = /masked-(\d{1,9})/g;
-/** A shorter secret, such as `root`, is likely to be some other word too. */
-const DISTINCTIVE_MIN = 8;
+/** A short secret or a plain word, such as `root` or `postgres`, is likely to mean something else too. */
+const COMMON = /^(?:.{0,7}|[a-z]{0,10})$/is;
 
 /** The password of a URL ends at the last `@` before the next URL. */
 export const URL_PASSWORD = /:\/\/[^\s:/"'`]{0,200}:((?:(?!:\/\/)\S){1,1000})@/dg;
@@ -15,8 +15,7 @@ export const isMask = (text: string): boolean => MASK.test(text);
 export const isSecret = (text: string): boolean => text.trim() !== "" && text !== SUPPLIED_PASSWORD && !isMask(text);
 
 /** Such a secret is replaced wherever it stands, and any other only where it is used as a password. */
-export const isDistinctive = (secret: string): boolean =>
-  secret.length >= DISTINCTIVE_MIN && secret.toLowerCase() !== "password";
+export const isDistinctive = (secret: string): boolean => !COMMON.test(secret);
 
 /** Gives equal passwords equal masks. A mask tells nothing of its password, not even the length. */
 export class PasswordMasks {
@@ -32,6 +31,15 @@ export class PasswordMasks {
     if (!isSecret(password)) return password;
     if (!this.bySecret.has(password)) this.bySecret.set(password, `masked-${(this.#last += 1)}`);
     return this.bySecret.get(password) as string;
+  }
+
+  /** Replaces the known passwords in prose: a distinctive one anywhere, and any other after `NAME:`, `=` or `password`. */
+  hideIn(text: string): string {
+    const hidden = this.distinctive.reduce((result, secret) => result.replaceAll(secret, this.of(secret)), text);
+    return hidden.replaceAll(
+      /(?<=\S[:=]|password )[^\s"'`@:=]*[^\s"'`@:=.,]/gi,
+      (word) => this.bySecret.get(word) ?? word,
+    );
   }
 
   /** Longest first, because one may contain another. */

@@ -91,12 +91,11 @@ const branchesOf = ({ spec, futures = [], ...current }: RunToShare): SpecifiedBr
   [current, ...futures].map((branch) => ({ ...branch, spec }));
 
 /** A caption may quote a command or a value. */
-function hideIn(text: string, masks: PasswordMasks, sentMasks: ReadonlyMap<string, string>): string {
-  let result = text;
-  for (const secret of masks.distinctive) result = result.replaceAll(secret, masks.of(secret));
+function hideIn(text: string, masks: PasswordMasks, sentMasks: ReadonlyMap<Bytes, Bytes>): string {
+  let result = masks.hideIn(text);
   for (const [secret, mask] of sentMasks)
     if (secret.length <= 4 * text.length && isDistinctive(secret)) result = result.replaceAll(toText(secret), mask);
-  return result.replaceAll(/(?<=\S[:=]|password )[^\s"'`]*[^\s"'`.,]/gi, (word) => masks.bySecret.get(word) ?? word);
+  return result;
 }
 
 function withProse<Owner extends object>(

@@ -9,6 +9,7 @@ const MARKED = /⟦(.*?)⟧/g;
 it.each([
   'new Redis("rediss://default:⟦abc⟧@cache:6380")',
   `new Redis("redis://:⟦p@ss'/#⟧@cache", { name: "a@b" }); f("redis://cache:6379","a@b")`,
+  '"postgres://postgres:⟦postgres⟧@localhost/postgres"',
   '"redis://:⟦abc⟧@one,redis://:⟦def⟧@two"; "redis://⟦ghi⟧@cache"',
   '"postgres://db/jobs?user=app&password=⟦abc⟧&ssl=true"; "host=db user=app password=⟦def⟧ port=5432"',
   'const P = "⟦abc⟧";\nconst url = `redis://app:${encodeURIComponent(P)}@cache`;\nconst name = "lock";',

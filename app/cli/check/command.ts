@@ -11,8 +11,10 @@ import { diagnosisOf, MISTAKE_KINDS } from "../../../engine/verify/search/diagno
 import type { MistakeKind } from "../../../engine/verify/search/lab-types.ts";
 import type { LockFunction } from "../../../engine/verify/search/own/draft.ts";
 import type { SearchResults } from "../../../engine/verify/search/report-card.ts";
+import { installRuntime } from "../runtime.ts";
 import { importedBy } from "./imported.ts";
 import { installedFor } from "./installed.ts";
+import { maskedReport, type Printable } from "./masked.ts";
 import { exitCodeOf, type FunctionReport, moduleReportOf, NOT_TESTED, type Report, reportOf } from "./report.ts";
 import { check, type Checked, type CheckOptions, draft } from "./search.ts";
 import { locate, type Paths, readSource } from "./source.ts";
@@ -39,7 +41,7 @@ docs/guides/check-your-lock.md has examples.
   --work TIME      the least time that work() must be able to take, such as 30s (default: 500ms)
   --json           print the report as JSON
   --out FILE       save the first mistake's run, or else the smallest counterexample, as a run file
-  --no-mask        keep the program's credentials in the run file
+  --no-mask        keep the program's credentials in the report and the run file
   -h, --help       print this help
 
 Exit code: 0 if the lock passes, 1 if it fails, 2 if it could not be tested to the end. By default,
@@ -116,8 +118,7 @@ async function checkFile(paths: Paths, assets: string, options: Options): Promis
   const { failsOnCells, isJson } = options;
   const checked = await checkOne(paths, assets, options);
   if (checked.lockFunctions) return checkFunctions(paths, assets, options, checked.lockFunctions);
-  const { source } = checked;
-  const report = reportFor(paths, checked, options, await save(checked, options));
+  const { report, source } = reportFor(paths, checked, options, await save(checked, assets, options));
   process.stderr.write(problemText(report, source));
   process.stdout.write(isJson ? jsonOf(report) : reportText(report, source, failsOnCells));
   return exitCodeOf(report, failsOnCells);
@@ -135,15 +136,16 @@ async function checkFunctions(
   for (const [i, only] of lockFunctions.entries()) {
     if (!isJson) process.stdout.write(functionHeading(only.place, i, lockFunctions.length));
     const checked = await checkOne(paths, assets, options, only);
-    const report = { function: only.place, ...reportFor(paths, checked, options, null) };
-    process.stderr.write(problemText(report, checked.source));
-    if (!isJson) process.stdout.write(reportText(report, checked.source, failsOnCells));
+    const { report: own, source } = reportFor(paths, checked, options, null);
+    const report = { function: only.place, ...own };
+    process.stderr.write(problemText(report, source));
+    if (!isJson) process.stdout.write(reportText(report, source, failsOnCells));
     results.push({ checked, report });
   }
   const toSave =
     results.find(({ report }) => report.mistakes.length > 0) ??
     results.find(({ checked }) => checked.searched?.recording);
-  const runFile = await save(toSave?.checked, options);
+  const runFile = await save(toSave?.checked, assets, options);
   const functions = results.map((one) => (one === toSave ? { ...one.report, runFile } : one.report));
   const report = moduleReportOf(functions, failsOnCells);
   process.stdout.write(isJson ? jsonOf(report) : functionsSummary(functions, failsOnCells));
@@ -173,16 +175,25 @@ async function checkOne(
 }
 
 /** @returns the run file, or null if none was saved */
-async function save(checked: Checked | undefined, { out, mask }: Options): Promise<string | null> {
+async function save(checked: Checked | undefined, assets: string, { out, mask }: Options): Promise<string | null> {
   if (out === undefined) return null;
   const recording = checked?.searched?.recording;
   if (recording === undefined) console.error(`There is no counterexample to save in ${out}.`);
+  // Masking replays the run in this thread.
+  else if (mask) await installRuntime(assets);
   const saved = recording && (await saveRun(recording, { out, mask }, console.error));
   return saved ? saved.runFile : null;
 }
 
-const reportFor = (paths: Paths, checked: Checked, { allowed, program }: Options, runFile: string | null): Report =>
-  reportOf(paths, checked, runFile, allowed, program.installed ?? {});
+function reportFor(
+  paths: Paths,
+  checked: Checked,
+  { allowed, program, mask }: Options,
+  runFile: string | null,
+): Printable {
+  const make = (one: Checked): Report => reportOf(paths, one, runFile, allowed, program.installed ?? {});
+  return mask ? maskedReport(checked, make) : { report: make(checked), source: checked.source };
+}
 
 const jsonOf = (report: Report): string => `${JSON.stringify(report, null, 2)}\n`;
 
