@@ -13,6 +13,7 @@ import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
 import { create, decode, type Descriptor, encode, type ProtoField } from "../systems/etcd/core/api/proto.ts";
 import type { EtcdView } from "../systems/etcd/view.ts";
 import { applyPart } from "../trace/part.ts";
+import { prepareRun } from "../mask/prepare.ts";
 import { maskedRun } from "../node/report.ts";
 
 /** A gateway session on an interactive `Run`, as the page uses it. */
@@ -172,3 +173,17 @@ function oddMessage(of: Descriptor, rng: Rng, depth: number): unknown {
     ),
   );
 }
+
+it.each([
+  // The masks are "0" and "*0", so the stored value is the greater after masking.
+  ["a", false],
+  ["b", true],
+])("a run that compares %j with a longer value by > can be masked: %s", async (value, isAlike) => {
+  const bench = await Bench.start();
+  await bench.ask(1, "KV/Put", { key: "k", value });
+  await bench.ask(1, "KV/Txn", {
+    compare: [create(m.Compare, { key: "k", target: "VALUE", result: "GREATER", value: "aa" })],
+  });
+  const prepared = prepareRun(ALL_SYSTEMS, bench.recording);
+  expect(prepared).toMatchObject(isAlike ? { ok: true } : { ok: false, problem: { why: "differs" } });
+});

@@ -14,6 +14,9 @@ const SIMULATED_TOKEN = /^[A-Za-z]{16}\.\d+$/;
 
 type Swap = (secret: Bytes, kind: keyof ClientSecrets) => Bytes;
 
+/** Receives each request, and each message inside one. */
+type Visit = (message: Readonly<Record<string, unknown>>) => void;
+
 export interface ClientSecrets {
   /** Passwords, their hashes, and auth tokens that the simulation did not issue. */
   readonly passwords: ReadonlySet<Bytes>;
@@ -27,6 +30,22 @@ export function clientSecretsOf(commands: readonly Recorded[]): ClientSecrets {
     return "";
   });
   return secrets;
+}
+
+/**
+ * Whether a request compares values with `<` or `>`, or sorts by them. Nothing else that a client asks can tell a value
+ * from its mask.
+ */
+export function ordersValues(commands: readonly Recorded[]): boolean {
+  let isFound = false;
+  swapAll(
+    commands,
+    () => "",
+    ({ target, result, sortTarget }) => {
+      isFound ||= sortTarget === "VALUE" || (target === "VALUE" && result !== "EQUAL" && result !== "NOT_EQUAL");
+    },
+  );
+  return isFound;
 }
 
 /** @param masks one for each secret of these commands */
@@ -55,7 +74,7 @@ function encodeRank(rank: number, count: number, length: number): Bytes {
   return String.fromCharCode(...Array.from({ length }, (_, i) => (rank >>> (8 * (length - 1 - i))) & 0xff));
 }
 
-function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap): One[] {
+function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap, visit?: Visit): One[] {
   const methods = new Map<string, string>();
   return commands.map((recorded) => {
     const { command } = recorded;
@@ -67,31 +86,32 @@ function swapAll<One extends Recorded>(commands: readonly One[], swap: Swap): On
       if (input.token !== null && !SIMULATED_TOKEN.test(input.token))
         input.token = swap(fromText(input.token), "passwords");
     }
-    if (input.bytes !== null) input.bytes = swapInBytes(methods.get(call) ?? "", input.bytes, swap);
+    if (input.bytes !== null) input.bytes = swapInBytes(methods.get(call) ?? "", input.bytes, swap, visit);
     return { ...recorded, command: { ...command, input } };
   });
 }
 
 /** An undecodable message may contain secrets, so it is replaced by other undecodable bytes. */
-function swapInBytes(method: string, bytes: Bytes, swap: Swap): Bytes {
+function swapInBytes(method: string, bytes: Bytes, swap: Swap, visit?: Visit): Bytes {
   const unreadable = "\xff".repeat(bytes.length);
   if (!isMethod(method)) return unreadable;
   const { request } = METHODS[method];
   try {
-    return fromArray(encode(request, swapInMessage(request, decode(request, toArray(bytes)), swap)));
+    return fromArray(encode(request, swapInMessage(request, decode(request, toArray(bytes)), swap, visit)));
   } catch (error) {
     if (error instanceof MalformedBytes) return unreadable;
     throw error;
   }
 }
 
-function swapInMessage({ fields }: Descriptor, message: unknown, swap: Swap): object {
+function swapInMessage({ fields }: Descriptor, message: unknown, swap: Swap, visit?: Visit): object {
   const swapped = (key: string, field: ProtoField, item: unknown): unknown => {
     if (Array.isArray(item)) return item.map((one) => swapped(key, field, one));
-    if (item !== null && field.message !== null) return swapInMessage(field.message(), item, swap);
+    if (item !== null && field.message !== null) return swapInMessage(field.message(), item, swap, visit);
     if (typeof item !== "string" || !SECRET_FIELDS.has(key)) return item;
     return swap(field.kind === "string" ? fromText(item) : item, key === "value" ? "values" : "passwords");
   };
   const values = message as Readonly<Record<string, unknown>>;
+  visit?.(values);
   return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, swapped(key, field, values[key])]));
 }

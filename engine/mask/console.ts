@@ -1,6 +1,6 @@
 /** Replaces the console's passwords where they were typed. */
 import type { ConsoleInput, Recorded } from "../sim/command.ts";
-import { isDistinctive, isSecret, MaskedText, occurrences, type PasswordMasks } from "./passwords.ts";
+import { finderOf, isSecret, MaskedText, type PasswordMasks } from "./passwords.ts";
 import { linesOf, partsOf, placesIn } from "./places.ts";
 import { commandsIn, lettersOf, textOf, type TypedCommand, withNested, type Word } from "./words.ts";
 
@@ -61,12 +61,10 @@ export class ConsoleText {
       const [rest = ""] = REST_OF_PASSWORD.exec(this.text.slice(end, end + 200)) ?? [];
       hidePieces(letters.slice(end, end + rest.length));
     }
-    const words = commands.flatMap(({ words: all }) => all.map((word) => ({ word, text: textOf(word) })));
-    for (const secret of [...secrets].filter(isDistinctive).sort((a, b) => b.length - a.length)) {
-      for (const { word, text } of words)
-        for (const at of occurrences(text, secret)) hide(word.slice(at, at + secret.length));
-      for (const at of occurrences(this.text, secret)) hidePieces(letters.slice(at, at + secret.length));
-    }
+    const find = finderOf(secrets);
+    for (const word of commands.flatMap(({ words }) => words))
+      for (const span of find(textOf(word))) hide(word.slice(...span));
+    for (const span of find(this.text)) hidePieces(letters.slice(...span));
     return (log) => log.map((recorded) => this.#rewrite(recorded, masked));
   }
 

@@ -1,4 +1,5 @@
 /** Passwords in text that a user wrote, and their masks. */
+import { joined, Substrings } from "../base/substrings.ts";
 import { SUPPLIED_PASSWORD } from "../systems/etcd/core/shell/printed.ts";
 
 /** A mask is one word for a shell, a URL and a string literal, so that a reader can log in with it. */
@@ -8,7 +9,7 @@ const MASKS = /masked-(\d{1,9})/g;
 const COMMON = /^(?:.{0,7}|[a-z]{0,10})$/is;
 
 /** The password of a URL ends at the last `@` before the next URL. */
-export const URL_PASSWORD = /:\/\/[^\s:/"'`]{0,200}:((?:(?!:\/\/)\S){1,1000})@/dg;
+export const URL_PASSWORD = /:\/\/[^\s:/"'`]{0,200}:((?:(?!:\/\/)\S){1,300})@/dg;
 
 export const isMask = (text: string): boolean => MASK.test(text);
 
@@ -35,16 +36,13 @@ export class PasswordMasks {
 
   /** Replaces the known passwords in prose: a distinctive one anywhere, and any other after `NAME:`, `=` or `password`. */
   hideIn(text: string): string {
-    const hidden = this.distinctive.reduce((result, secret) => result.replaceAll(secret, this.of(secret)), text);
+    // One password may contain another.
+    const longestFirst = [...this.bySecret.keys()].filter(isDistinctive).sort((a, b) => b.length - a.length);
+    const hidden = longestFirst.reduce((result, secret) => result.replaceAll(secret, this.of(secret)), text);
     return hidden.replaceAll(
       /(?<=\S[:=]|password )[^\s"'`@:=]*[^\s"'`@:=.,]/gi,
       (word) => this.bySecret.get(word) ?? word,
     );
-  }
-
-  /** Longest first, because one may contain another. */
-  get distinctive(): string[] {
-    return [...this.bySecret.keys()].filter(isDistinctive).sort((a, b) => b.length - a.length);
   }
 }
 
@@ -78,6 +76,11 @@ export class MaskedText {
   }
 }
 
-export function* occurrences(text: string, part: string): Generator<number> {
-  for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length)) yield at;
+/** @returns a function that finds these secrets in a text, except the ones that are not distinctive */
+export function finderOf(secrets: Iterable<string>): (text: string) => (readonly [from: number, to: number])[] {
+  const sought = [...secrets].filter(isDistinctive);
+  if (sought.length === 0) return () => [];
+  const substrings = new Substrings();
+  for (const secret of sought) substrings.add(secret);
+  return (text) => joined(substrings.spansIn(text, () => true));
 }

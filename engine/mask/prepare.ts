@@ -6,11 +6,11 @@ import { isEqual } from "../base/share.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { type Bytes, fromText, toText } from "../systems/etcd/core/api/bytes.ts";
-import { clientMasksOf, clientSecretsOf, maskClients } from "./clients.ts";
+import { clientMasksOf, clientSecretsOf, maskClients, ordersValues } from "./clients.ts";
 import { ConsoleText } from "./console.ts";
 import { isDistinctive, isMask, isSecret, PasswordMasks } from "./passwords.ts";
 import { maskProgram } from "./program.ts";
-import { compareRuns, passwordsTaken, type SpecifiedBranch } from "./replay.ts";
+import { compareRuns, hashOf, passwordsTaken, type SpecifiedBranch } from "./replay.ts";
 import { mayHaveSecrets, type Prepared, type SecretSource } from "./result.ts";
 
 /** The fields of a story and a branch that hold an author's words. */
@@ -24,6 +24,9 @@ export function prepareRun<Run extends RunToShare>(registry: SystemRegistry, run
   const { run: masked, sources, passwords } = withMasks(registry, run);
   if (sources.length === 0) return { ok: true, run, masked: [] };
   const reals = branchesOf(run);
+  // A load test's run is long, and needs no comparison.
+  if (reals.every(isSureToBeAlike))
+    return { ok: true, run: { ...masked, hash: hashOf(registry, masked) }, masked: sources };
   const hashes: string[] = [];
   for (const [i, branch] of branchesOf(masked).entries()) {
     const compared = compareRuns(registry, reals[i] as SpecifiedBranch, branch);
@@ -34,6 +37,12 @@ export function prepareRun<Run extends RunToShare>(registry: SystemRegistry, run
   }
   return { ok: true, run: { ...masked, hash: hashes[0] }, masked: sources };
 }
+
+/** The masks of real clients keep lengths and equality. */
+const isSureToBeAlike = ({ spec, commands }: SpecifiedBranch): boolean =>
+  spec.config.lab === undefined &&
+  commands.every(({ command }) => command.type !== "console") &&
+  !ordersValues(commands);
 
 /** Whether `prepareRun` has anything to mask. It is quicker, because it compares no runs. */
 export const hasSecrets = (registry: SystemRegistry, run: RunToShare): boolean =>

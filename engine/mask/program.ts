@@ -2,7 +2,7 @@
  * Replaces the credentials in a user's program. It reads the text around each sign of a credential and does not parse the
  * whole, so it also masks code that is commented out. Every line keeps its number.
  */
-import { isSecret, MaskedText, occurrences, type PasswordMasks, URL_PASSWORD } from "./passwords.ts";
+import { finderOf, isSecret, MaskedText, type PasswordMasks, URL_PASSWORD } from "./passwords.ts";
 
 /** Locks call their own values "token", so that word alone is no sign. */
 const NAME =
@@ -31,7 +31,14 @@ const IN_TEXT = [
 ];
 const PRIVATE_KEY = /PRIVATE KEY-----([^]{0,10000}?)-----END/dg;
 
-const TOKEN = /\s*(?:(["'`])((?:\\[^]|(?!\1)[^\\])*)\1|([\w$]+)|([=!]==?|\S))/y;
+/** A string that is not closed runs to the end of its line, so that no text is read twice. */
+const STRING = /"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`(?:\\.|[^`\\\n])*`?/.source;
+const TOKEN = new RegExp(String.raw`\s{0,200}(?:(${STRING})|([\w$]+)|([=!]==?|\S))`, "y");
+/** An expression of more tokens is no credential. */
+const TOKENS_MAX = 40;
+/** Of constants that name constants, and of templates in templates. */
+const NESTING_MAX = 4;
+const DECLARATION = /\b(?:const|let|var) ([\w$]{1,100})(?::\s?string)?\s?=(?!\s?(?:require|async|function|\())/g;
 /** In a call or in brackets, such a string names a setting or an encoding. */
 const SETTING =
   /^(?:[A-Z][A-Z\d]*(?:_[A-Z\d]+)+|(?:[\w./]*[./_])?(?:pass(?:word)?|secret)|PASSWORD|utf-?8|base64|hex)$/;
@@ -52,24 +59,33 @@ export function maskProgram(text: string, masks: PasswordMasks): string {
       program.hide((indices?.[1]?.[0] ?? 0) + index, line.length);
   for (const { index, 0: sign } of BEFORE_VALUE.flatMap((pattern) => [...text.matchAll(pattern)]))
     program.hideExpression(index + sign.length);
-  for (const secret of masks.distinctive) for (const at of occurrences(text, secret)) program.hide(at, secret.length);
+  for (const [from, to] of finderOf(masks.bySecret.keys())(text)) program.hide(from, to - from);
   return program.masked.slice(0, text.length);
 }
+
+const isClosed = (literal: string): boolean => literal.length > 1 && literal.endsWith(literal.charAt(0));
 
 class Program {
   readonly masked: MaskedText;
   readonly #text: string;
   readonly #masks: PasswordMasks;
-  readonly #followed = new Set<string>();
-  /** Where the strings that were read begin and end. A sign inside one of them is no code. */
-  readonly #strings: (readonly [from: number, to: number])[];
+  /** 1 for each position inside a string, where a sign is no code. */
+  readonly #isInString: Uint8Array;
+  /** The declarations of each constant that has not been followed yet. */
+  readonly #declarations: Map<string, RegExpExecArray[]>;
+
+  #nesting = 0;
 
   constructor(text: string, masks: PasswordMasks) {
     [this.#text, this.#masks, this.masked] = [text, masks, new MaskedText(text)];
-    this.#strings = [...text.matchAll(/(?<!\w)(["'`])(?:\\.|(?!\1)[^\\\n])*\1/g)].map(({ index, 0: all }) => [
-      index,
-      index + all.length,
-    ]);
+    this.#isInString = new Uint8Array(text.length + 1);
+    for (const { index, 0: all } of text.matchAll(new RegExp(`(?<!\\w)(?:${STRING})`, "g")))
+      if (isClosed(all)) this.#isInString.fill(1, index + 1, index + all.length);
+    this.#declarations = new Map();
+    for (const match of text.matchAll(DECLARATION)) {
+      const [, name = ""] = match;
+      if (this.#declarations.get(name)?.push(match) === undefined) this.#declarations.set(name, [match]);
+    }
   }
 
   hide(from: number, length: number, wrap = ""): void {
@@ -81,27 +97,35 @@ class Program {
   /** Hides the text, and the values of the `${…}` in it. */
   hideTemplate(from: number, to: number): void {
     for (const { index, 0: part } of this.#text.slice(from, to).matchAll(/\$\{[^}]*\}?|(?:(?!\$\{).)+/g)) {
-      if (part.startsWith("${")) this.#hideValue(from + index + 2);
-      else this.hide(from + index, part.length);
+      if (!part.startsWith("${")) this.hide(from + index, part.length);
+      else if (part.endsWith("}")) this.#hideValue(from + index + 2);
     }
   }
 
   hideExpression(start: number): void {
-    if (!this.#strings.some(([from, to]) => from < start && start < to)) this.#hideValue(start);
+    if (this.#isInString[start] === 0) this.#hideValue(start);
   }
 
   /** Hides the literals of the expression that begins here, and those of the constants that it names. */
   #hideValue(start: number): void {
+    if (this.#nesting >= NESTING_MAX) return;
+    this.#nesting += 1;
+    this.#hideTokens(start);
+    this.#nesting -= 1;
+  }
+
+  #hideTokens(start: number): void {
     let [at, depth, before] = [start, 0, ""];
-    for (;;) {
+    for (let count = 0; count < TOKENS_MAX; count += 1) {
       TOKEN.lastIndex = at;
-      const [all, quote, content = "", name, sign = ""] = TOKEN.exec(this.#text) ?? [];
-      if (all === undefined) return;
+      const [all, literal, name, sign = ""] = TOKEN.exec(this.#text) ?? [];
+      const [quote, content] = [literal?.charAt(0), literal?.slice(1, -1) ?? ""];
+      if (all === undefined || (literal !== undefined && !isClosed(literal))) return;
       const isOperand = sign === "";
       const followsOperand = /^["\w$)\]]/.test(before);
       const isComment = sign === "/" || (before === "" && sign === "*");
       // A function or an object has signs of its own, and two operands in a row are two statements.
-      if (isComment || /^[{};@=]$/.test(sign) || (isOperand && followsOperand && !/^(?:await|new|as)$/.test(before)))
+      if (isComment || /^[{};@=\\]$/.test(sign) || (isOperand && followsOperand && !/^(?:await|new|as)$/.test(before)))
         return;
       if (depth === 0 && /[,)\]]/.test(sign)) return;
       at += all.length;
@@ -120,12 +144,8 @@ class Program {
   }
 
   #follow(name: string): void {
-    if (this.#followed.has(name)) return;
-    this.#followed.add(name);
-    const declaration = new RegExp(
-      `\\b(?:const|let|var) ${name.replaceAll("$", "\\$")}(?::\\s*string)?\\s*=(?!\\s*(?:require|async|function|\\())`,
-      "g",
-    );
-    for (const { index, 0: head } of this.#text.matchAll(declaration)) this.#hideValue(index + head.length);
+    const declarations = this.#declarations.get(name) ?? [];
+    this.#declarations.delete(name);
+    for (const { index, 0: head } of declarations) this.#hideValue(index + head.length);
   }
 }

@@ -1,4 +1,4 @@
-/** The replays that masking needs: one that learns the console's passwords, and one that compares two runs. */
+/** The replays that masking needs: to learn the console's passwords, to compare two runs, and to hash one. */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Branch } from "../scenario/branches.ts";
 import type { RunSpec } from "../scenario/config.ts";
@@ -69,6 +69,13 @@ export function passwordsTaken(registry: SystemRegistry, branch: SpecifiedBranch
     }
   // A user who overlooks a prompt types the next command into it, and then types it again.
   return new Set([...replay.passwords].filter((password) => !commandLines.has(password.trim())));
+}
+
+/** The trace hash at the branch's position. */
+export function hashOf(registry: SystemRegistry, branch: SpecifiedBranch): string {
+  const [replay, hash] = [new Replay(registry, branch), new TraceHash()];
+  while (replay.step() && !replay.isAhead) for (const traced of replay.events) hash.add(traced);
+  return hash.digits();
 }
 
 export type Comparison =

@@ -25,7 +25,8 @@ export interface TypedCommand {
 }
 
 const NESTED_MAX = 8;
-const VARIABLE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-=])?([^}\n]{0,1000})\})/y;
+const BRACES = /^\{[^\s{},]*,[^\s{}]*\}/;
+const VARIABLE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-=])?([^}\n]{0,200})\})/y;
 
 export const textOf = (word: Word): string => word.map(({ char }) => char).join("");
 
@@ -51,6 +52,7 @@ export function commandsIn(letters: Word): TypedCommand[] {
   const commands: TypedCommand[] = [];
   let [words, word, quote] = [[] as Word[], null as Letter[] | null, ""];
   let input: TypedCommand | null = null;
+  let bracesEnd = 0;
   const endWord = (): void => {
     if (word !== null) words.push(word);
     word = null;
@@ -64,6 +66,7 @@ export function commandsIn(letters: Word): TypedCommand[] {
   for (let at = 0; at < text.length; at += 1) {
     const [letter, next] = [letters[at] as Letter, letters[at + 1]];
     const { char } = letter;
+    if (char === "{") bracesEnd = at + (BRACES.exec(text.slice(at, at + 100))?.[0].length ?? 0);
     const expansion = quote === "'" ? null : expansionAt(letters, text, at);
     if (char === "\n" || char === "\r") {
       quote = "";
@@ -85,19 +88,12 @@ export function commandsIn(letters: Word): TypedCommand[] {
       (word ??= []).push(letter);
       if (next?.char !== char) endWord();
     } else if (isSpace(char)) endWord();
-    else if ("{,}".includes(char) && /\{\S*,\S*\}/.test(wordAround(text, at)))
-      (word ??= []).push({ ...letter, char: EXPANSION });
+    else if (at < bracesEnd && "{,}".includes(char)) (word ??= []).push({ ...letter, char: EXPANSION });
     else if (!isInvisible(char) && !(char === "$" && next?.char === "'")) (word ??= []).push(letter);
   }
   endCommand(false);
   return commands;
 }
-
-const wordAround = (text: string, at: number): string =>
-  `${text
-    .slice(Math.max(0, at - 50), at)
-    .split(/\s/)
-    .at(-1)}${text.slice(at, at + 50).split(/\s/)[0]}`;
 
 /** @returns the letter that stands for the expansion, and the index of its last character */
 function expansionAt(letters: Word, text: string, at: number): { letter: Letter; last: number } | null {
@@ -108,7 +104,7 @@ function expansionAt(letters: Word, text: string, at: number): { letter: Letter;
   const opening = text[at] === "`" ? "`" : text.startsWith("$(", at) ? "$(" : null;
   if (opening !== null) {
     const first = at + opening.length;
-    const length = text.slice(first, first + 1_000).search(opening === "`" ? /[`\n]/ : /[)\n]/);
+    const length = text.slice(first, first + 200).search(opening === "`" ? /[`\n]/ : /[)\n]/);
     return length < 0 || text[first + length] === "\n"
       ? null
       : found(first + length, { inner: letters.slice(first, first + length) });

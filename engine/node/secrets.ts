@@ -1,7 +1,7 @@
 /** Replaces the clients' passwords and values in the text that a report repeats, such as a test's output. */
 import type { ClientSecrets } from "../mask/clients.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
-import { joined, type Span, Substrings } from "./substrings.ts";
+import { joined, type Span, Substrings } from "../base/substrings.ts";
 
 const REPLACEMENT = "***";
 /** In bytes. Shorter text occurs by chance, so such a value is kept, and such a password must be a whole word. */

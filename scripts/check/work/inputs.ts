@@ -58,6 +58,19 @@ const CHALLENGE = `"challenge":1,"kind":"break","title":"a","task":"a","faults":
 export const SYNTAXES = {
   "console lines": { parser: "console", pieces: [...COMMON, ...SHELL], frames: SHELL_FRAMES },
   "pasted transcripts": { parser: "transcript", pieces: [...COMMON, ...SHELL], frames: SHELL_FRAMES },
+  "passwords in console input": {
+    parser: "passwords",
+    pieces: [...COMMON, ...SHELL, ...words("--user␣a:b␣ --password␣long-secret-§␣ --password=$a§␣ a://a: $( ${a:-")],
+    frames: [...SHELL_FRAMES, ...frames("--user␣… user␣add␣…")],
+  },
+  "credentials in a program": {
+    parser: "credentials",
+    pieces: [
+      ...COMMON,
+      ...words('password: password␣=␣a§; const␣a§␣= "long-secret-§" a://a: @ ` ${ + url token: .auth( //'),
+    ],
+    frames: frames('… password:… "a://a:…@"'),
+  },
   "fault files": {
     parser: "faults",
     pieces: [

@@ -1,13 +1,15 @@
 /** Each parser that we wrote, as a function of its text. `work.slow.test.ts` bundles this file and counts its steps. */
 import { readChallengeFile } from "../../../app/shared/challenge/file.ts";
 import { decodeLink } from "../../../app/shared/link/link.ts";
-import { mayHavePasswords } from "../../../app/shared/link/passwords.ts";
 import { decodeFile } from "../../../app/shared/link/run-file.ts";
 import { rngFor } from "../../../engine/base/rng.ts";
 import { readFaults } from "../../../engine/gateway/faults/file.ts";
 import { FaultProblem } from "../../../engine/gateway/faults/problem.ts";
 import { unreachableFaults } from "../../../engine/gateway/faults/unreachable.ts";
 import { gatewaySpec } from "../../../engine/gateway/spec.ts";
+import { ConsoleText } from "../../../engine/mask/console.ts";
+import { PasswordMasks } from "../../../engine/mask/passwords.ts";
+import { maskProgram } from "../../../engine/mask/program.ts";
 import type { ProcessId } from "../../../engine/sim/command.ts";
 import { EffectList } from "../../../engine/sim/process.ts";
 import { completions, toolFor } from "../../../engine/systems/etcd/core/ctl/complete.ts";
@@ -68,10 +70,12 @@ const PARSERS = {
   sql: (text: string): void => refusing(SqlError, () => parse(text)),
   lua: (text: string): void =>
     refusing(LuaSyntaxError, () => compile(text, "script", new Machine("script", new LuaTable(), new LuaTable()))),
-  link(text: string): void {
-    const run = decodeLink(text);
-    if (run.ok) mayHavePasswords([run.value]);
+  link: (text: string): unknown => decodeLink(text),
+  passwords(text: string): void {
+    const log = [{ n: 0, at: 0, command: { type: "console", client: CLIENT, input: { do: "paste", text } } }] as const;
+    new ConsoleText([log]).mask([], new PasswordMasks(text))(log);
   },
+  credentials: (text: string): unknown => maskProgram(text, new PasswordMasks(text)),
   file: (text: string): Promise<unknown> => decodeFile(new Blob([text])),
   challenge: (text: string): Promise<unknown> => readChallengeFile(new Blob([text])),
 };
