@@ -68,7 +68,9 @@ test("the console's password is masked in all that Share, Why and the caption ed
 
   await chooseInMenu(page, "Annotate");
   const field = page.getByRole("region", { name: "Share" }).getByRole("textbox");
-  await expect(field).toHaveValue(/#s=/);
+  await page.getByRole("button", { name: "Write a first draft" }).click();
+  await expect.poll(async () => jsonIn((await field.inputValue()) || link)).toContain('"captions"');
+  await expect(page.locator("body")).not.toContainText(PASSWORD.slice(0, 5));
   await expect(page).toHaveURL(/#s=/);
   const edited = {
     link: jsonIn(await field.inputValue()),
@@ -76,8 +78,10 @@ test("the console's password is masked in all that Share, Why and the caption ed
     html: await download(page, page.getByRole("button", { name: /^Download as HTML/ })),
     file: await download(page, page.getByRole("button", { name: /^Save story file/ })),
   };
-  expect(having(PASSWORD, edited)).toEqual([]);
+  expect(having(PASSWORD.slice(0, 5), edited)).toEqual([]);
   expect(having("masked-1", edited)).toEqual(Object.keys(edited));
+  await page.getByRole("checkbox", { name: "Mask secrets" }).click();
+  await expect.poll(async () => jsonIn((await field.inputValue()) || link)).toContain(PASSWORD);
 
   await page.goto(link);
   await expectLoadedHash(page, hashIn(link));

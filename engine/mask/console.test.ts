@@ -105,6 +105,16 @@ const PLACES: Record<string, readonly string[]> = {
     'curl -u root:⟦pqr⟧6 https://root:⟦stu⟧7@n1:2379/v3/auth/authenticate -d \'{"password": "⟦vwx⟧8"}\'',
     "etcdctl get a --user 'root:⟦unclosed⟧9",
   ],
+  "mistaken commands": [
+    "etcdctl usr add root:⟦abc⟧",
+    "etcdctl add user root:⟦abc⟧",
+    "useradd root:⟦abc⟧",
+    "etcdctl auth login root ⟦def⟧2",
+    "etcdctl --user root: ⟦Ghi⟧3 get a",
+    "export ETCDCTL_PASSWORD = ⟦abc⟧",
+    "New password: ⟦jkl⟧4",
+  ],
+  "a password that begins a longer key": ["user add app:⟦app-secret⟧", "put app-secret-key x", "get app --prefix"],
   "a password with a shell's signs, and no quotes": [
     "user add bob:⟦abc⟧&⟦xyz⟧2",
     "user add bob:⟦ghi⟧3$⟦jkl⟧4",
@@ -136,7 +146,15 @@ it.each(Object.entries(PLACES))("masks a password in %s", async (_, lines) => {
 it.each([
   [["put user alice", "put password abc", "put /auth/user root:x", "get user"]],
   [["user add root --no-password", "user get root", "role add root", "user grant-role root root"]],
-  [["etcdctl --endpoints=http://n1:2379 user list", "TOKEN=token-01", "get a --user root:$UNSET"]],
+  [
+    [
+      "etcdctl --endpoints=http://n1:2379 user list",
+      "TOKEN=token-01",
+      "put login a:b",
+      "put image docker://nginx:1.25@sha256:abc",
+      "get a --user root:$UNSET",
+    ],
+  ],
   [["$ etcdctl user add root\nPassword of root: ****\nUser root created", "get a --user root:lockstep"]],
   // The second line goes into the prompt, and is typed again.
   [["get a --user root", "get b", "get b"]],
@@ -166,7 +184,10 @@ describe("a run with authentication", () => {
       await runOf([...SETUP, "get a"]),
       await runOf([...SETUP, "user add bob:abc --user root:s3cret-pw"]),
     ];
-    const story = { title: "Is s3cret-pw safe?", captions: [{ at: 1, heading: "abc", text: "Log in as bob:abc." }] };
+    const story = {
+      title: "Is s3cret-pw safe?",
+      captions: [{ at: 1, heading: "abc", text: "Run “user add bob:abc”, and “get a --user root:s3cr…”." }],
+    };
     const run = masked({ ...one, story, futures: [{ ...other, name: "s3cret-pw" }] });
     expect(run.futures).toMatchObject([{ name: "masked-1", n: other.n, at: other.at }]);
     expect(typedIn(run.futures![0]!)).toEqual([
@@ -175,7 +196,7 @@ describe("a run with authentication", () => {
     ]);
     expect(run.story).toEqual({
       title: "Is masked-1 safe?",
-      captions: [{ at: 1, heading: "abc", text: "Log in as bob:masked-2." }],
+      captions: [{ at: 1, heading: "abc", text: "Run “user add bob:masked-2”, and “get a --user root:masked-1…”." }],
     });
   });
 
@@ -186,7 +207,10 @@ describe("a run with authentication", () => {
 
 it("refuses a run that would go differently", async () => {
   const run = await runOf(["user add bob:s3cret-pw", "echo s3cret-pw | grep cret"]);
-  expect(prepareRun(ALL_SYSTEMS, run)).toEqual({ ok: false, problem: { why: "differs", at: 3.5 * SECOND } });
+  expect(prepareRun(ALL_SYSTEMS, run)).toEqual({
+    ok: false,
+    problem: { why: "differs", at: 3.5 * SECOND, line: "echo masked-1 | grep cret" },
+  });
 });
 
 it("refuses a run whose password was never typed", async () => {

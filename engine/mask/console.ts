@@ -4,8 +4,6 @@ import { finderOf, isSecret, MaskedText, type PasswordMasks } from "./passwords.
 import { linesOf, partsOf, placesIn } from "./places.ts";
 import { commandsIn, lettersOf, textOf, type TypedCommand, withNested, type Word } from "./words.ts";
 
-/** Input without any of these cannot make etcdctl take a password, and has none of the places that `places.ts` finds. */
-const MENTIONS_LOGIN = /use?r|pas[sw]|pwd|jwt|[-‐-―−－]u\b|:\/\//i;
 /** What a shell would not take literally. */
 const SHELL_SYNTAX = /[\s&;|<>()$`'"\\]+/g;
 /** The shell ends an unquoted password at one of its signs. What follows without a space is the rest, unless it is a command. */
@@ -29,10 +27,6 @@ export class ConsoleText {
       this.#starts.set(command.input, starts);
     }
     this.text = text;
-  }
-
-  get mentionsLogin(): boolean {
-    return MENTIONS_LOGIN.test(this.text);
   }
 
   /**

@@ -8,8 +8,10 @@ const MASKS = /masked-(\d{1,9})/g;
 /** A short secret or a plain word, such as `root` or `postgres`, is likely to mean something else too. */
 const COMMON = /^(?:.{0,7}|[a-z]{0,10})$/is;
 
+const BEGINNING_MIN = 4;
+
 /** The password of a URL ends at the last `@` before the next URL. */
-export const URL_PASSWORD = /:\/\/[^\s:/"'`]{0,200}:((?:(?!:\/\/)\S){1,300})@/dg;
+export const URL_PASSWORD = /:\/\/[^\s:/"'`]{0,200}:((?:(?!:\/\/)\S){1,300})@(?!sha256:)/dg;
 
 export const isMask = (text: string): boolean => MASK.test(text);
 
@@ -37,13 +39,27 @@ export class PasswordMasks {
   /** Replaces the known passwords in prose: a distinctive one anywhere, and any other after `NAME:`, `=` or `password`. */
   hideIn(text: string): string {
     // One password may contain another.
-    const longestFirst = [...this.bySecret.keys()].filter(isDistinctive).sort((a, b) => b.length - a.length);
-    const hidden = longestFirst.reduce((result, secret) => result.replaceAll(secret, this.of(secret)), text);
-    return hidden.replaceAll(
-      /(?<=\S[:=]|password )[^\s"'`@:=]*[^\s"'`@:=.,]/gi,
-      (word) => this.bySecret.get(word) ?? word,
-    );
+    const longestFirst = [...this.bySecret].sort(([a], [b]) => b.length - a.length);
+    return longestFirst.reduce((result, [secret, mask]) => {
+      const whole = isDistinctive(secret)
+        ? result.replaceAll(secret, mask)
+        : result.replaceAll(new RegExp(`(?<=\\S[:=]|[Pp]assword )${escaped(secret)}(?![\\w/-])`, "g"), mask);
+      return withoutBeginnings(whole, secret, mask);
+    }, text);
   }
+}
+
+const escaped = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+
+/** A caption cuts a long command or value short with `…`, which may leave the beginning of a secret. */
+export function withoutBeginnings(text: string, secret: string, mask: string): string {
+  const [last = "", ...cut] = text.split("…").reverse();
+  const hide = (part: string): string => {
+    for (let length = Math.min(secret.length, part.length); length >= BEGINNING_MIN; length -= 1)
+      if (part.endsWith(secret.slice(0, length))) return part.slice(0, -length) + mask.slice(0, Math.max(length, 9));
+    return part;
+  };
+  return [last, ...cut.map(hide)].reverse().join("…");
 }
 
 /** The position of one character. It is longer than one where an escape stands for the character. */
@@ -82,5 +98,8 @@ export function finderOf(secrets: Iterable<string>): (text: string) => (readonly
   if (sought.length === 0) return () => [];
   const substrings = new Substrings();
   for (const secret of sought) substrings.add(secret);
-  return (text) => joined(substrings.spansIn(text, () => true));
+  // A secret of plain words, such as `app-secret`, may be a part of a longer name by chance.
+  const isAlone = (text: string, from: number, to: number): boolean =>
+    /[^a-z_-]/.test(text.slice(from, to)) || !/[\w-]/.test(text.charAt(from - 1) + text.charAt(to));
+  return (text) => joined(substrings.spansIn(text, (from, to) => isAlone(text, from, to)));
 }

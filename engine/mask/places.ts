@@ -29,6 +29,10 @@ const SWITCH = /=|^--(?:interactive|no-password|debug|hex|insecure-[a-z-]+)$/;
 const ASSIGNMENT = /^(?:--env=)?([A-Za-z_]\w*)=/;
 const PASSWORD_VARIABLE = /passw|(?:^|_)pass$|jwt_token$/i;
 const JSON_PASSWORD = /"password"\s*:\s*"([^"]+)"/dgi;
+const OTHER_PROMPT = /^(?:(?:new|enter|retype|repeat|confirm|old|current) ){1,3}password[:：](.*)$/i;
+/** `user add` and `user passwd`, and what people type in their place. */
+const USER_COMMAND =
+  /^(?:use?rs? (?:add|create|new|passw\w*|update)|(?:add|create) use?r|auth login|useradd|adduser|login)$/;
 const CURLY_QUOTES = /[“”„‟«»＂‘’‚‛＇]/;
 
 export function placesIn(commands: readonly TypedCommand[], lines: readonly Word[]): Places {
@@ -36,7 +40,7 @@ export function placesIn(commands: readonly TypedCommand[], lines: readonly Word
   for (const [i, command] of commands.entries()) finder.scan(command, commands.slice(i + 1, i + 3));
   for (const line of lines) {
     const text = textOf(line);
-    const shown = PASSWORD_PROMPT.exec(text.trim())?.[1]?.trim() ?? "";
+    const shown = (PASSWORD_PROMPT.exec(text.trim()) ?? OTHER_PROMPT.exec(text.trim()))?.[1]?.trim() ?? "";
     // The console takes a shown password only if it begins with a letter, and masking must not change that.
     const password = shown.replace(/^[!@$%^&#]+/, "");
     const at = text.lastIndexOf(password);
@@ -52,11 +56,9 @@ class Finder {
   readonly #followed = new Set<string>();
 
   constructor(commands: readonly TypedCommand[]) {
-    for (const word of commands.flatMap(({ words }) => words)) {
-      const [prefix, name = ""] = ASSIGNMENT.exec(textOf(word)) ?? [];
-      if (prefix === undefined) continue;
+    for (const [name, value] of commands.flatMap(assignmentsIn)) {
       if (!this.#values.has(name)) this.#values.set(name, []);
-      this.#values.get(name)?.push(word.slice(prefix.length));
+      this.#values.get(name)?.push(value);
     }
     for (const name of this.#values.keys()) {
       if (name === "ETCDCTL_USER") this.#follow(name, "login");
@@ -72,6 +74,9 @@ class Finder {
       const text = texts[i] as string;
       const role = PASSWORD_FLAG.test(text) ? "password" : LOGIN_FLAG.test(text) ? "login" : null;
       if (role !== null) this.#add(text.includes("=") ? word.slice(text.indexOf("=") + 1) : words[i + 1], role);
+      // A space after the colon parts a password from its user. A command's name has only lowercase letters.
+      if (role === "login" && texts[i + 1]?.endsWith(":") && !/^[a-z-]*$/.test(texts[i + 2] ?? ""))
+        this.#add(words[i + 2], "password");
       for (const match of [...text.matchAll(URL_PASSWORD), ...text.matchAll(JSON_PASSWORD)])
         this.#add(word.slice(...(match.indices?.[1] ?? [0, 0])), "password");
     }
@@ -118,13 +123,27 @@ class Finder {
   }
 }
 
+/** Also with spaces around the `=`, which the shell refuses. */
+function assignmentsIn({ words }: TypedCommand): (readonly [name: string, value: Word])[] {
+  const texts = words.map(textOf);
+  return words.flatMap((word, i) => {
+    const [prefix, name = ""] = ASSIGNMENT.exec(texts[i] ?? "") ?? [];
+    if (prefix !== undefined) return [[name, word.slice(prefix.length)] as const];
+    const value = texts[i + 1] === "=" ? words[i + 2] : undefined;
+    return value === undefined ? [] : [[texts[i] ?? "", value] as const];
+  });
+}
+
 /** The operands of `user add` or `user passwd`, without flags and redirections. */
 function operandsOfUserCommand(words: readonly Word[], texts: readonly string[]): Word[] {
   const isValue = (i: number): boolean => /^[-<>]/.test(texts[i - 1] ?? "") && !SWITCH.test(texts[i - 1] ?? "");
   const plain = [...texts.keys()].filter((i) => !/^[-<>]|^[12]$/.test(texts[i] ?? "") && !isValue(i));
-  const at = plain.findIndex((i, k) => texts[i] === "user" && /^(?:add|passwd)$/.test(texts[plain[k + 1] ?? -1] ?? ""));
-  const comment = plain.findIndex((i, k) => k > at && texts[i]?.startsWith("#"));
-  return at < 0 ? [] : plain.slice(at + 2, comment < 0 ? undefined : comment).map((i) => words[i] as Word);
+  const comment = plain.findIndex((i) => i > 0 && texts[i]?.startsWith("#"));
+  const names = plain.slice(0, comment < 0 ? undefined : comment).map((i) => texts[i] ?? "");
+  const end = names.findIndex((name, k) => USER_COMMAND.test(name) || USER_COMMAND.test(`${names[k - 1]} ${name}`));
+  // In `put login alice`, it is a key.
+  if (end < 0 || names.slice(0, end).some((name) => /^(?:put|get|del|watch|lock|elect|role)$/.test(name))) return [];
+  return plain.slice(end + 1, names.length).map((i) => words[i] as Word);
 }
 
 function printedBy({ words }: TypedCommand): Word[] {

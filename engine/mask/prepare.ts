@@ -3,18 +3,21 @@
  * asks for the secrets.
  */
 import { isEqual } from "../base/share.ts";
+import type { Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { RunToShare } from "../scenario/run-file.ts";
 import { type Bytes, fromText, toText } from "../systems/etcd/core/api/bytes.ts";
 import { clientMasksOf, clientSecretsOf, maskClients, ordersValues } from "./clients.ts";
 import { ConsoleText } from "./console.ts";
-import { isDistinctive, isMask, isSecret, PasswordMasks } from "./passwords.ts";
+import { isMask, isSecret, PasswordMasks, withoutBeginnings } from "./passwords.ts";
 import { maskProgram } from "./program.ts";
 import { compareRuns, hashOf, passwordsTaken, type SpecifiedBranch } from "./replay.ts";
-import { mayHaveSecrets, type Prepared, type SecretSource } from "./result.ts";
+import { type MaskProblem, mayHaveSecrets, mentionsLogin, type Prepared, type SecretSource } from "./result.ts";
 
 /** The fields of a story and a branch that hold an author's words. */
 const PROSE = new Set(["title", "heading", "text", "note", "name"]);
+/** In bytes. A real client's shorter value would be found in a caption by chance. */
+const QUOTED_MIN = 8;
 
 /**
  * Masks the secrets in every branch, and checks that each branch still goes the same way. The commands keep their
@@ -30,12 +33,18 @@ export function prepareRun<Run extends RunToShare>(registry: SystemRegistry, run
   const hashes: string[] = [];
   for (const [i, branch] of branchesOf(masked).entries()) {
     const compared = compareRuns(registry, reals[i] as SpecifiedBranch, branch);
-    if ("differsAt" in compared) return { ok: false, problem: { why: "differs", at: compared.differsAt } };
+    if ("differsAt" in compared) return { ok: false, problem: differenceAt(branch, compared.differsAt) };
     if (passwords.some((password) => compared.passwords.has(password)))
       return { ok: false, problem: { why: "not-typed" } };
     hashes.push(compared.hash);
   }
   return { ok: true, run: { ...masked, hash: hashes[0] }, masked: sources };
+}
+
+function differenceAt({ commands }: SpecifiedBranch, at: Micros): MaskProblem {
+  const { command } = commands.findLast((recorded) => recorded.at <= at) ?? {};
+  const isTyped = command?.type === "console" && "text" in command.input && !command.input.text.includes("\n");
+  return { why: "differs", at, ...(isTyped && "text" in command.input && { line: command.input.text.slice(0, 80) }) };
 }
 
 /** The masks of real clients keep lengths and equality. */
@@ -64,7 +73,7 @@ function withMasks<Run extends RunToShare>(registry: SystemRegistry, run: Run): 
   const masks = new PasswordMasks(typed.text + (lab?.source?.text ?? ""));
   const sent = clientSecretsOf(logs.flat());
 
-  const taken = typed.mentionsLogin ? branches.flatMap((branch) => [...passwordsTaken(registry, branch)]) : [];
+  const taken = logs.some(mentionsLogin) ? branches.flatMap((branch) => [...passwordsTaken(registry, branch)]) : [];
   const passwords = taken.filter(isSecret);
   const maskTyped = typed.mask([...passwords, ...[...sent.passwords].map(toText)], masks);
   const typedLogs = logs.map((log) => maskTyped(log));
@@ -102,8 +111,12 @@ const branchesOf = ({ spec, futures = [], ...current }: RunToShare): SpecifiedBr
 /** A caption may quote a command or a value. */
 function hideIn(text: string, masks: PasswordMasks, sentMasks: ReadonlyMap<Bytes, Bytes>): string {
   let result = masks.hideIn(text);
+  if (result === "") return result;
   for (const [secret, mask] of sentMasks)
-    if (secret.length <= 4 * text.length && isDistinctive(secret)) result = result.replaceAll(toText(secret), mask);
+    if (secret.length >= QUOTED_MIN) {
+      const start = toText(secret.slice(0, 4 * text.length));
+      result = withoutBeginnings(result.replaceAll(start, mask), start, mask);
+    }
   return result;
 }
 

@@ -25,10 +25,16 @@ const BEFORE_VALUE = [
 
 /** The first group of each is a credential. */
 const IN_TEXT = [
-  /(?:[?&]|\w=[^\s"'`,;]{1,200}[ ;])[a-z]{0,20}password=([^\s&"'`;]+)/dgi,
+  /\bredis-cli\b.{0,200}? (?:-a|--pass) ["']?([^\s"'`]+)/dg,
+  /\/\/ {0,8}AUTH (?:\S{1,100} )?([^\s"'`]+)$/dgm,
   /\brediss?:\/\/([^\s:/@"'`]+)@/dg,
   /(?:\/\/|^ \*) *(?:export )?[A-Z_]{0,40}PASSWORD=([^\s"'`]+)/dgm,
 ];
+/** In a URL's query or a connection string. Outside a string or a comment's URL, it is an assignment. */
+const PARAMETER = /(?:([?&])|[\s,;"'`])[a-z]{0,20}password=([^\s&"'`;,]+)/dgi;
+/** A function or an object follows, and each of its strings may be the password. */
+const BEFORE_BLOCK =
+  /passw(?:or)?ds?["']?\s?[:=]\s?(?=\{|\([^()]{0,100}\)\s?=>|async\b|function\b)|function \w{0,40}password(?=\()/gi;
 const PRIVATE_KEY = /PRIVATE KEY-----([^]{0,10000}?)-----END/dg;
 
 /** A string that is not closed runs to the end of its line, so that no text is read twice. */
@@ -54,6 +60,11 @@ export function maskProgram(text: string, masks: PasswordMasks): string {
   }
   for (const { indices } of IN_TEXT.flatMap((pattern) => [...text.matchAll(pattern)]))
     program.hideTemplate(...(indices?.[1] ?? [0, 0]));
+  for (const { indices, 1: separator } of text.matchAll(PARAMETER)) {
+    const [from, to] = indices?.[2] ?? [0, 0];
+    if (separator !== undefined || program.isInString(from)) program.hideTemplate(from, to);
+  }
+  for (const { index, 0: sign } of text.matchAll(BEFORE_BLOCK)) program.hideBlock(index + sign.length);
   for (const { indices, 1: key = "" } of text.matchAll(PRIVATE_KEY))
     for (const { index, 0: line } of key.matchAll(/(?<!\\)[\w+/=-]{4,}/g))
       program.hide((indices?.[1]?.[0] ?? 0) + index, line.length);
@@ -102,8 +113,28 @@ class Program {
     }
   }
 
+  isInString(at: number): boolean {
+    return this.#isInString[at] === 1;
+  }
+
   hideExpression(start: number): void {
-    if (this.#isInString[start] === 0) this.#hideValue(start);
+    if (!this.isInString(start)) this.#hideValue(start);
+  }
+
+  /** Hides the strings of the function or object that begins here, except its keys and the names of settings. */
+  hideBlock(start: number): void {
+    let [at, depth] = [start, 0];
+    for (let count = 0; count < TOKENS_MAX; count += 1) {
+      TOKEN.lastIndex = at;
+      const [all, literal, , sign = ""] = TOKEN.exec(this.#text) ?? [];
+      if (all === undefined || sign === "\\" || (depth === 0 && /[,;)}]/.test(sign))) return;
+      at += all.length;
+      depth += /[({]/.test(sign) ? 1 : /[)}]/.test(sign) ? -1 : 0;
+      if (literal !== undefined && !isClosed(literal)) return;
+      if (literal !== undefined && this.#text[at] !== ":" && !SETTING.test(literal.slice(1, -1)))
+        this.hideTemplate(at - literal.length + 1, at - 1);
+      if (depth === 0 && (sign === "}" || /^\r?\n/.test(this.#text.slice(at, at + 2))) && sign !== ">") return;
+    }
   }
 
   /** Hides the literals of the expression that begins here, and those of the constants that it names. */

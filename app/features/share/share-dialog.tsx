@@ -4,7 +4,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment, type SharedLink } from "../../playback/link.ts";
-import { momentOf, NotMaskable, OutgoingRun, withMasks } from "../../playback/outgoing.ts";
+import { momentOf, OutgoingRun, withMasks } from "../../playback/outgoing.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { isWrittenHere } from "../../shared/link/saved-drafts.ts";
@@ -81,7 +81,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClo
       )}
       {choice}
       {outcome === undefined ? <p role="status">{messages.preparing}</p> : null}
-      {outcome?.ok === false && !outcome.isWithheld ? (
+      {outcome?.ok === false && !(hidesSecrets && outcome.problem.why === "not-replayable") ? (
         <p role="alert">{describeProblem(language.lang, outcome.problem)}</p>
       ) : null}
       {outcome?.ok === true && outcome.isTrimmed ? <p role="alert">{messages.trimmed}</p> : null}
@@ -168,19 +168,8 @@ function describeProblem(lang: Lang, problem: LinkProblem): string {
   return problem.why === "not-valid" ? messages.notValid(problem.path) : messages.noRun;
 }
 
-/**
- * Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. A link is withheld
- * if the run cannot be masked, which the checkbox explains.
- */
-function useLinkFragment(
-  run: OutgoingRun,
-  form: "recording" | "story",
-): (SharedLink & { isWithheld?: boolean }) | undefined {
+/** Undefined while a link is being made, so an unmasked link is never shown after masking is turned on. */
+function useLinkFragment(run: OutgoingRun, form: "recording" | "story"): SharedLink | undefined {
   const result = useAsync(useCallback(async () => await linkFragment(await run[form](), run.compute), [run, form]));
-  if (!(result instanceof Error)) return result;
-  return {
-    ok: false,
-    problem: { why: "not-replayable", detail: result.message },
-    isWithheld: result instanceof NotMaskable,
-  };
+  return result instanceof Error ? { ok: false, problem: { why: "not-replayable", detail: result.message } } : result;
 }

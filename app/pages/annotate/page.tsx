@@ -1,6 +1,7 @@
 /** The editor's page: the writer's text on the left, and the story as readers see it on the right. */
 import { useState } from "react";
 import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/annotate.ts";
+import type { MaskChoiceProps } from "../../features/share/mask-choice.tsx";
 import ShareDialog from "../../features/share/share-dialog.tsx";
 import { classes } from "../../shared/ui/css.ts";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
@@ -19,8 +20,13 @@ import { Preview } from "./preview.tsx";
 import { SharePanel } from "./share-panel.tsx";
 import { EditorTimeline } from "./timeline.tsx";
 
-/** @param related a draft for a similar run, which the writer may take over */
-export function EditorPage({ related }: { readonly related: TimedAnnotation | undefined }) {
+interface Props {
+  /** A draft for a similar run, which the writer may take over. */
+  readonly related: TimedAnnotation | undefined;
+  readonly masking: MaskChoiceProps;
+}
+
+export function EditorPage({ related, masking }: Props) {
   const [strings, messages, editor] = [useStoryStrings(), useEditorStrings(), useEditor()];
   const { draft, playback } = useEditorState((state) => state);
   const [dialog, setDialog] = useState<"share" | "embed" | null>(null);
@@ -45,7 +51,7 @@ export function EditorPage({ related }: { readonly related: TimedAnnotation | un
           <Preview />
           <EditorTimeline />
           <Captions related={related} />
-          <SharePanel onEmbed={() => setDialog("embed")} />
+          <SharePanel masking={masking} onEmbed={() => setDialog("embed")} />
         </main>
         {dialog && (
           <ShareDialog what={dialog} onOpenFile={(file) => void openFile(file)} onClose={() => setDialog(null)} />

@@ -1,13 +1,13 @@
 /** The ways to publish the story that is being edited. */
-import { useCallback, useMemo, useRef } from "react";
+import { useCallback, useRef } from "react";
 import { RUN_FILE_ENDING } from "../../../engine/index.ts";
 import { fileNameOf, htmlFile, runFile } from "../../features/share/files.ts";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useExportJob } from "../../features/share/use-export-job.ts";
-import { useMasking } from "../../features/share/use-masking.tsx";
+import { MaskChoice, type MaskChoiceProps } from "../../features/share/mask-choice.tsx";
 import { useLang } from "../../i18n/store.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
-import { NotMaskable, outgoingRun, withMasks } from "../../playback/outgoing.ts";
+import { outgoingRun, withSecrets } from "../../playback/outgoing.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -18,26 +18,31 @@ import { leaveFor } from "./leave.ts";
 import { useEditorStrings } from "./messages.ts";
 import css from "./share-panel.module.css";
 
-export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
+interface Props {
+  /** The editor's run is already masked, unless the author has opted out or it cannot be masked. */
+  readonly masking: MaskChoiceProps;
+  readonly onEmbed: () => void;
+}
+
+export function SharePanel({ masking, onEmbed }: Props) {
+  const messages = useEditorStrings();
+  return (
+    <section className={css["share"]} aria-label={messages.share}>
+      <h2>{messages.share}</h2>
+      <MaskChoice {...masking} />
+      {masking.isOn && masking.found instanceof Error ? null : <Ways onEmbed={onEmbed} />}
+    </section>
+  );
+}
+
+function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
   const editor = useEditor();
   const [messages, playback, lang] = [useEditorStrings(), useReplayPlayback(), useLang()];
   const draft = useEditorState((state) => state.draft);
   const { status, stop, save } = useExportJob();
   const field = useRef<HTMLInputElement>(null);
-  const findSecrets = useCallback(
-    async () => (await withMasks(await editor.recording(), computeOnWorker)).masked,
-    [editor],
-  );
-  const { prepare, choice } = useMasking(findSecrets);
-  const recording = useCallback(
-    async () => (await prepare(await editor.recording(), computeOnWorker)).run,
-    [editor, prepare],
-  );
-  const makeLink = useCallback(async () => await encodeLink(await recording()), [recording]);
-  const link = useAsync(
-    useMemo(() => oneAtATime(makeLink), [makeLink]),
-    draft,
-  );
+  const makeLink = useCallback(async () => await encodeLink(await editor.recording()), [editor]);
+  const link = useAsync(makeLink, draft);
   const isRefused = link !== undefined && (link instanceof Error || !link.ok);
   const urlOf = (fragment: string): string => `${siteUrl("")}#${fragment}`;
   const copy = async (): Promise<void> => {
@@ -53,10 +58,8 @@ export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
     </button>
   );
   return (
-    <section className={css["share"]} aria-label={messages.share}>
-      <h2>{messages.share}</h2>
-      {choice}
-      {link instanceof NotMaskable ? null : isRefused ? (
+    <>
+      {isRefused ? (
         <p role="alert">{link instanceof Error ? messages.failed(link.message) : messages.tooLarge}</p>
       ) : (
         <div className={css["link"]}>
@@ -79,28 +82,14 @@ export function SharePanel({ onEmbed }: { readonly onEmbed: () => void }) {
       {action(
         messages.html,
         messages.htmlWhat,
-        () => void save(`${name}.html`, () => htmlFile(outgoingRun(playback, prepare), lang)),
+        () => void save(`${name}.html`, () => htmlFile(outgoingRun(playback, withSecrets), lang)),
       )}
       {action(
         messages.file,
         messages.fileWhat,
-        () => void save(name + RUN_FILE_ENDING, async () => runFile(await recording(), computeOnWorker, lang)),
+        () => void save(name + RUN_FILE_ENDING, async () => runFile(await editor.recording(), computeOnWorker, lang)),
       )}
       <p role="status">{status || messages.nothingUploaded}</p>
-    </section>
+    </>
   );
-}
-
-/** Masking replays the run, so the keystrokes that come during one call share the next. */
-function oneAtATime<Result>(make: () => Promise<Result>): () => Promise<Result> {
-  let running: Promise<unknown> = Promise.resolve();
-  let next: Promise<Result> | null = null;
-  return () => {
-    next ??= running.then(() => {
-      next = null;
-      return make();
-    });
-    running = next.catch(() => null);
-    return next;
-  };
 }

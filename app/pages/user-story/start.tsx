@@ -51,7 +51,7 @@ export async function startOwn(
     return;
   }
   if (queryParam("annotate") !== null)
-    return (await import("../annotate/start.tsx")).startEditor(root, run.value, bundle.value);
+    return await (await import("../annotate/start.tsx")).startEditor(root, run.value, bundle.value);
   // The URLs of two `lockstep open` commands on one port differ only in their fragments.
   if (servedToken() === undefined) removeEventListener("hashchange", reload);
   const story = { ...bundle.value, isSelfHosted: isWrittenHere(run.value.spec, run.value.story) };
