@@ -1,6 +1,7 @@
 /** A run survives reload, Back, Forward and switching sandboxes. */
+import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { leader, member, openPanel, pause, virtualTime } from "./cluster.ts";
+import { jsonIn, leader, member, openPanel, pause, shareLink, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { chooseInMenu, section } from "./header.ts";
 
@@ -102,17 +103,65 @@ test("without storage, switching sandboxes still keeps the run", async ({ page }
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
 });
 
-test("a run with a password is not stored", async ({ page }) => {
-  await page.goto("/?sandbox=etcd");
-  await expect(leader(page)).toHaveCount(1);
-  await (await openPanel(page, "Console")).getByRole("textbox", { name: "Command" }).fill("user add root:hunter2");
+async function enter(page: Page, line: string, answer: string | RegExp): Promise<void> {
+  await (await openPanel(page, "Console")).getByRole("textbox", { name: "Command" }).fill(line);
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("log")).toContainText("User root created");
+  await expect(page.getByRole("log")).toContainText(answer);
+}
+
+const storedText = (page: Page) => page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]));
+
+test("a run with a password is stored masked, and its terminal has the mask to log in with", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&services=0&speed=10");
+  await expect(leader(page)).toHaveCount(1);
+  await enter(page, "put user alice", "OK");
   await page.reload();
-  await expect(alerts(page)).toContainText("used passwords, so it was not saved");
-  expect(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]))).not.toContain(
-    "hunter2",
-  );
+  await expect(page.getByRole("log")).toContainText("put user alice");
+  await expect(alerts(page)).toHaveCount(0);
+
+  await enter(page, "user add root", "Password of root");
+  await enter(page, "hunter2", "again");
+  await enter(page, "hunter2", "User root created");
+  await enter(page, "auth enable", "Authentication Enabled");
+  await expect.poll(() => storedText(page)).toContain("auth enable");
+  await page.reload();
+  await expect(alerts(page)).toHaveText(/saved with its passwords masked/);
+  await expect(page.getByRole("log")).toContainText(/Password of root:\s*masked-1/);
+  expect(await storedText(page)).not.toContain("hunter2");
+  await enter(page, "get user --user root:masked-1 --print-value-only", /only\s*alice/);
+});
+
+test("the runs of two closed tabs are offered in a new one, which opens as usual", async ({ page, context }) => {
+  for (const id of ["n1", "n2"]) {
+    const tab = await context.newPage();
+    await tab.goto("/?sandbox=raft");
+    await member(tab, id).click();
+    await expect(member(tab, id)).toHaveAccessibleName(/crashed/);
+    await tab.close();
+  }
+  await page.goto("/?sandbox=raft");
+  await expect(member(page, "n2")).not.toHaveAccessibleName(/crashed/);
+  await button(page, "Continue it").click();
+  await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
+  await chooseInMenu(page, "Earlier runs");
+  await page.getByRole("button", { name: /^Continue: Raft/ }).click();
+  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  await page.goBack();
+  await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
+  await expect(alerts(page)).toHaveCount(0);
+});
+
+test("Share holds its moment, so that a link and a later file agree", async ({ page }) => {
+  await page.goto("/");
+  await button(page, "Crash the leader").click();
+  await button(page, "Share").click();
+  const dialog = page.getByRole("dialog", { name: "Share" });
+  const link = JSON.parse(jsonIn(await dialog.getByRole("textbox", { name: "Link", exact: true }).inputValue()));
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Save").click()]);
+  expect(JSON.parse(readFileSync(await file.path(), "utf8"))).toMatchObject(link);
+  await page.keyboard.press("Escape");
+  await expect(button(page, "Play")).toBeVisible();
+  expect(JSON.parse(jsonIn(await shareLink(page)))).toEqual(link);
 });
 
 test("a story keeps its scene on reload, and Back returns to it after Take over", async ({ page }) => {

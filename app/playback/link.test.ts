@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { LINK_LIMITS, SECOND } from "../../engine/index.ts";
 import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
 import { decodeLink } from "../shared/link/link.ts";
+import { encodeFile } from "../shared/link/run-file.ts";
 import { withMarks } from "./link.ts";
 import { outgoingRun } from "./outgoing.ts";
 import type { Playback } from "./playback.ts";
@@ -84,6 +85,13 @@ describe("a shared run", () => {
     expect(await opened({ commands })).toMatchObject({ commands: [past], isTrimmed: true });
     const story = playbackOf({ proposed: { from: 0, to: SECOND } }, { ...RUN, commands });
     expect(await linkOf(story, "story")).toMatchObject({ ok: false, problem: { why: "too-large" } });
+  });
+
+  it("says that it leaves out more branches than a link holds, and a file keeps them all", async () => {
+    const futures = Array.from({ length: LINK_LIMITS.futures + 1 }, (_, n) => ({ commands: [], n, at: n }));
+    expect(await opened({ futures })).toMatchObject({ isTrimmed: true });
+    const file = encodeFile({ ...RUN, futures });
+    expect(file.ok && JSON.parse(await file.value.text()).futures).toHaveLength(futures.length);
   });
 
   it("must be open", () => expect(linkOf(playbackOf({}, null))).rejects.toThrow("an open run"));

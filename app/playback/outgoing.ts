@@ -1,6 +1,6 @@
 /**
  * A run as it leaves the page. Every link, file, image and trace is made from an `OutgoingRun`, so all of them have the same
- * masks. Loaded when a run is first shared.
+ * moment and the same masks. Loaded when a run is first shared.
  */
 import type { Annotation } from "../../engine/annotate.ts";
 import {

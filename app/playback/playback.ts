@@ -144,3 +144,8 @@ export function crashLeader(playback: Playback): void {
   const process = playback.view().leader.id;
   if (process !== null) void playback.dispatch({ type: "crash", process });
 }
+
+/** Pauses the run for the Share or Embed dialog. Real clients would notice that, so their run goes on. */
+export function holdMoment(playback: Playback): void {
+  if (playback.position().playing && playback.info().externalClients !== "connected") playback.pause();
+}

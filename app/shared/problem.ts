@@ -55,6 +55,10 @@ export type Problem =
   | { readonly kind: "nothing-to-step-to"; readonly step: StepKind }
   /** The run that this tab showed before could not be restored, so a new one has started. */
   | { readonly kind: "saved-run"; readonly why: "damaged" | "passwords" | "too-large" }
+  /** The user has changed the run, and the browser does not keep it. */
+  | { readonly kind: "not-saved"; readonly why: "storage" | "passwords" }
+  /** The run has been restored with masks in place of its passwords. */
+  | { readonly kind: "masked" }
   /** An invalid URL parameter was ignored. */
   | {
       readonly kind: "parameter";

@@ -13,7 +13,7 @@ export interface RunLimits {
 
 /** Opening a link replays its events first. At the limit that takes about 6 s for Raft and 20 s for etcd. */
 export const LINK_LIMITS: RunLimits = { bytes: 2 ** 20, commands: 10_000, events: 2_000_000, futures: 50 };
-export const FILE_LIMITS: RunLimits = { bytes: 2 ** 28, commands: 1_000_000, events: 50_000_000, futures: 50 };
+export const FILE_LIMITS: RunLimits = { bytes: 2 ** 28, commands: 1_000_000, events: 50_000_000, futures: 1_000 };
 
 export const RUN_FILE_FORM = 1;
 export const RUN_FILE_ENDING = ".lockstep.json";
@@ -29,7 +29,7 @@ export interface RunToShare extends Branch, Branches {
 
 /** The version fields come first, so that they can be read from a truncated link. */
 export function bodyOf({ spec, commands, at, n, hash, view, story, name, futures = [] }: RunToShare): object {
-  const others = futures.slice(-LINK_LIMITS.futures).map((branch) => {
+  const others = futures.map((branch) => {
     const after = divergenceOf(commands, branch.commands)?.commands ?? commands.length;
     return { name: branch.name, after, commands: branch.commands.slice(after), n: branch.n, at: branch.at };
   });

@@ -34,7 +34,7 @@ export async function createRasterizer(assets: string, extraFonts: readonly stri
   }
   const missing = missingIn(fonts, characters.filter((char) => !CJK.test(char)).slice(0, PROBES_MAX));
   if (missing.length > 0)
-    process.stderr.write(`No font has ${missing.join(" ")}, so the image shows boxes. Name a font with --font FILE.\n`);
+    throw new Error(`No font has ${missing.join(" ")}. Name one with --font FILE, or export SVG or HTML.`);
   return {
     png: (svg: string, width: number): Uint8Array => draw(fonts, svg, width, (image) => image.asPng()),
     bitmap: (svg: string, width: number): Bitmap =>

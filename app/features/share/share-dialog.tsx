@@ -1,10 +1,11 @@
-/** The Share dialog and the Embed dialog, for any playback. */
-import { useCallback, useMemo, useState } from "react";
+/** The Share dialog and the Embed dialog, for any playback. All that they write is of the moment at which they opened. */
+import { useCallback, useLayoutEffect, useMemo, useState } from "react";
 import type { Lang } from "../../i18n/lang.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment, type SharedLink } from "../../playback/link.ts";
 import { momentOf, OutgoingRun, withMasks } from "../../playback/outgoing.ts";
+import { holdMoment } from "../../playback/playback.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { isWrittenHere } from "../../shared/link/saved-drafts.ts";
@@ -47,6 +48,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClo
   const language = useLanguage();
   const playback = usePlayback();
   const [moment] = useState(() => momentOf(playback));
+  useLayoutEffect(() => holdMoment(playback), [playback]);
   const { info } = moment;
   const masked = useMemo(() => new OutgoingRun(moment), [moment]);
   const { prepare, hidesSecrets, choice } = useMasking(useCallback(() => masked.masked(), [masked]));

@@ -1,5 +1,5 @@
 /** The sandbox's header: the run's name, Share, and a menu with everything that a first visit does not need. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useLayoutEffect, useState } from "react";
 import { create } from "zustand";
 import { loadLang } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
@@ -7,6 +7,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { runAgain } from "../../playback/live/run-again.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import { holdMoment } from "../../playback/playback.ts";
 import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
@@ -21,7 +22,7 @@ import { useEditorState } from "./editor-state.ts";
 import css from "./frame.module.css";
 import { openInSandbox } from "./open-file.ts";
 import { toggleDrawer, usePanelState } from "./panel-state.ts";
-import { useSession } from "./session.ts";
+import { useEarlierRuns, useSession } from "./session.ts";
 import { Button } from "../../shared/ui/button.tsx";
 
 const ShareDialog = lazyPanel(() => import("../../features/share/share-dialog.tsx"));
@@ -45,6 +46,10 @@ export function SandboxHeader({ onHelp, onReturn, tools }: Props & { readonly to
   const editedSource = useEditorState((state) => state.text);
   const [player, session] = [usePlayer(), useSession()];
   const { dialog } = useOpen();
+  // The dialog's code may take a while to load.
+  useLayoutEffect(() => {
+    if (dialog !== null) holdMoment(player);
+  }, [dialog, player]);
   const current = session.isHome ? undefined : subject;
   const runName =
     story === undefined ? messages.defaultRun : (find(`labstory.${story}`) ?? find(`story.${story}`) ?? title);
@@ -142,6 +147,9 @@ function RunItems({
       </button>
       <button type="button" onClick={() => void session.reset()}>
         {messages.reset}
+      </button>
+      <button type="button" aria-haspopup="dialog" onClick={() => useEarlierRuns.setState({ isListOpen: true })}>
+        {messages.earlier}
       </button>
       <StepKinds />
       <hr />

@@ -1,6 +1,6 @@
 /**
  * Keeps the last run of each sandbox, as a run file. Runs are kept in memory for switching between sandboxes, and in
- * `sessionStorage` for a reload. A run that may contain a password stays in memory only.
+ * `sessionStorage` for a reload. `run-keeper.ts` masks the passwords of those that are stored.
  */
 import type { PicturedSystem } from "../../../engine/index.ts";
 import type { SandboxKind } from "../../playback/store/selectors.ts";
@@ -20,11 +20,23 @@ export type Place = Slot | "stack" | `stack-${PicturedSystem}` | `${Slot}-case` 
 
 type Reason = Extract<Problem, { kind: "saved-run" }>["why"];
 
+/** Names a run in `localStorage`, and the state in which a tab last saw it. */
+export interface Copy {
+  readonly id: string;
+  /** Differs for different commands, and is the same for a run and its masked form. */
+  readonly signature: string;
+}
+
 export interface SavedRun {
   /** Ties the run to the history entries that showed it. */
   readonly key: string;
   readonly file: string;
   readonly playing: boolean;
+  /** The user has changed the run, which therefore also has a copy in `localStorage`. */
+  readonly isChanged?: boolean | undefined;
+  readonly copy?: Copy | undefined;
+  /** Masks stand for its passwords, and its hash may be that of an earlier position. */
+  readonly hasMasks?: boolean | undefined;
 }
 
 /** Stands for a run that exists but cannot be restored. */
@@ -40,10 +52,12 @@ let keptInMemory: readonly string[] | undefined;
 const inMemory = new Map<Place, SavedRun>();
 const nameOf = (slot: Place): string => `lockstep-run-${slot}`;
 
-export function saveRun(slot: Place, run: SavedRun, hasPasswords: boolean): void {
-  inMemory.set(slot, run);
-  const { key } = run;
-  if (!store(slot, hasPasswords ? { key, lost: "passwords" } : run)) store(slot, { key, lost: "too-large" });
+export function rememberRun(place: Place, run: SavedRun): void {
+  inMemory.set(place, run);
+}
+
+export function storeRun(place: Place, run: SavedRun | LostRun): void {
+  if (!store(place, run) && run.key !== undefined) store(place, { key: run.key, lost: "too-large" });
 }
 
 /** The keys of the runs that have a place of their own, oldest first. */
@@ -80,9 +94,10 @@ export function loadRun(slot: Place): SavedRun | LostRun | null {
   try {
     text = sessionStorage.getItem(nameOf(slot));
     if (text === null) return null;
-    const { key, file, playing, lost } = JSON.parse(text) as Readonly<Record<string, unknown>>;
+    const stored = JSON.parse(text) as Readonly<Record<string, unknown>>;
+    const { key, file, playing, lost } = stored;
     if (typeof key !== "string") return { lost: "damaged" };
-    if (typeof file === "string") return { key, file, playing: playing === true };
+    if (typeof file === "string") return { ...stored, key, file, playing: playing === true };
     return { key, lost: lost === "passwords" || lost === "too-large" ? lost : "damaged" };
   } catch {
     // Without any text, it is the storage that is unavailable.

@@ -13,7 +13,7 @@ import { etcdMirror, labView } from "../../playback/store/testing.ts";
 import type { HistoryEntry } from "../../shared/url/history.ts";
 import { useEditorState } from "./editor-state.ts";
 import type { Opening } from "../../playback/live/opening.ts";
-import { forgetRuns, KEPT_MAX, loadRun, saveRun } from "./saved-runs.ts";
+import { forgetRuns, KEPT_MAX, loadRun, type Place, rememberRun, storeRun } from "./saved-runs.ts";
 import { editParameter, plainSandbox, urlOf, withStack } from "./session-urls.ts";
 import { switchRules } from "./switch-rules.ts";
 
@@ -92,7 +92,10 @@ async function start(url: string, entry: HistoryEntry | null = null, hasHome = t
   return session;
 }
 
-const saveLock = (file = "earlier run"): void => saveRun("labs", { key: "old", file, playing: false }, false);
+function saveRun(place: Place, file: string): void {
+  for (const save of [rememberRun, storeRun]) save(place, { key: "old", file, playing: false });
+}
+const saveLock = (file = "earlier run"): void => saveRun("labs", file);
 
 beforeEach(() => {
   const addEventListener = (type: string, listener: () => void) => listeners.set(type, listener);
@@ -221,20 +224,6 @@ describe("a page", () => {
   });
 
   it.each([
-    ["a lock", {}, "get k", "labs", "file"],
-    ["a user's program", { lab: { source: "" } }, "get k", "editor", "file"],
-    ["a password", {}, "user add root", "labs", "lost"],
-  ])("stores a run with %s only if it has no secrets", async (_, config, text, slot, field) => {
-    await start("?sandbox=locks");
-    const spec = { ...LOCK, config: { ...LOCK.config, ...config } } as RunSpec;
-    const commands = [{ n: 1, at: 1, command: { type: "console", input: { do: "paste", text } } }];
-    stored.clear();
-    change({ spec, recording: recordingOf(spec, commands) });
-    const records = [...stored].map(([name, record]) => [name, Object.keys(JSON.parse(record))[1]]);
-    expect(records).toEqual([[`lockstep-run-${slot}`, field]]);
-  });
-
-  it.each([
     ["?sandbox=locks&stack&debug", true],
     ["?sandbox=locks&stack", false],
     ["?sandbox=locks&debug", false],
@@ -290,7 +279,7 @@ describe("a case that was only viewed", () => {
     ["raft", DEFAULT_CONFIG],
     ["etcd", { ...DEFAULT_CONFIG, system: "etcd" }],
   ] as const)("is left for the last run of %s, and Back continues it", async (kind, config) => {
-    saveRun(kind, { key: "old", file: "earlier run", playing: false }, false);
+    saveRun(kind, "earlier run");
     const session = await start("?story=lease");
     change({ spec: { seed: 1, config } });
     change({ recording: recordingOf(state().spec) });

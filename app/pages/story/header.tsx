@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
+import { holdMoment } from "../../playback/playback.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Header } from "../../views/header/header.tsx";
 import { HEADER_MESSAGES } from "../../views/header/messages.ts";
@@ -14,6 +15,7 @@ export function StoryHeader() {
   const lesson = useMessages(LESSON_MESSAGES);
   const open = async (what: "share" | "embed"): Promise<void> => {
     player.pause();
+    holdMoment(player);
     const [{ default: ShareDialog }, { openFile }] = await Promise.all([
       import("../../features/share/share-dialog.tsx"),
       import("../open-file.ts"),

@@ -26,6 +26,8 @@ export interface PlayerInternals extends LivePlayback {
    */
   open(spec: RunSpec, commands: readonly Recorded[], goal: Goal, setting: RunMetadata): Promise<OpenedRun | Error>;
   start(spec: RunSpec, commands: readonly Recorded[], setting: RunMetadata): Promise<boolean>;
+  /** Lets typed commands run, which wait while a link loads. */
+  acceptTyped(): void;
   jump(call: EngineCall<RunUpdate>): Promise<void>;
   show(update: RunUpdate): void;
 }

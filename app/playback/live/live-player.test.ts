@@ -652,6 +652,16 @@ describe("a link to a long run", () => {
     });
   });
 
+  it("runs a command that is typed while it loads at its position", async () => {
+    const { player, coordinator } = setup("long-typed");
+    coordinator.reach = 10;
+    const opening = player.loadLink(await link());
+    await onItsWay("long-typed");
+    await player.dispatch({ type: "console", client: n1(), input: { do: "line", text: "put a 1" } });
+    expect(await opening).toBeNull();
+    expect(coordinator.asked.slice(-2)).toStrictEqual(["seek 50", "dispatch"]);
+  });
+
   it("says how much was loaded if it is cancelled", async () => {
     const { player, coordinator } = setup("long-cancelled");
     coordinator.reach = 1;

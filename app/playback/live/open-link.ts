@@ -144,7 +144,9 @@ async function load(player: PlayerInternals, key: RunId, goal: Goal): Promise<Ar
   let isShown = true;
   const unsubscribe = player.subscribe(() => {
     const { playing, view } = state();
-    if (playing || view.n !== start.n || view.at !== start.at) isShown = false;
+    if (!isShown || !(playing || view.n !== start.n || view.at !== start.at)) return;
+    isShown = false;
+    player.acceptTyped();
   });
   const hash = await loadInSteps(player, key, goal);
   unsubscribe();

@@ -1,5 +1,5 @@
 /** The contents of the notices over the stage. Loaded with the first notice. */
-import { type ReactNode, useEffect } from "react";
+import { useEffect } from "react";
 import {
   type Account,
   type Goal,
@@ -20,9 +20,9 @@ import { accountFor, runsRaft } from "../../../shared/view/facts.ts";
 import { patchRunState, type RefusedCommand, type StagedMoment } from "../../../playback/store/run-state.ts";
 import type { LinkProblem, Problem } from "../../../shared/problem.ts";
 import { Button } from "../../../shared/ui/button.tsx";
-import { Icon } from "../../../shared/ui/icon.tsx";
 import { describeFileProblem, describeLimit } from "../../file-problem.ts";
 import { withNames } from "../../stage/headline/note-text.ts";
+import { Notice } from "./notice.tsx";
 import { NOTICE_MESSAGES } from "./notice-messages.ts";
 import css from "./panels.module.css";
 import skippedCss from "./skipped-commands.module.css";
@@ -105,7 +105,11 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
       );
     const message = describeProblem(language, problem);
     return (
-      <Notice key={message} danger={problem.kind !== "partly-loaded"} onClose={() => player.dismissProblem(problem)}>
+      <Notice
+        key={message}
+        danger={problem.kind !== "partly-loaded" && problem.kind !== "masked"}
+        onClose={() => player.dismissProblem(problem)}
+      >
         {message} {problem.kind === "nothing-to-step-to" && lacksQuorum ? messages.noQuorum : null}
         {HAS_SITE && problem.kind === "parameter" && problem.nearest !== undefined ? (
           <>
@@ -120,26 +124,6 @@ function ProblemNotices({ problems }: { readonly problems: readonly Problem[] })
   });
 }
 
-interface NoticeProps {
-  readonly danger?: boolean;
-  /** A second line would cover the last member's log. */
-  readonly wide?: boolean;
-  readonly onClose: () => void;
-  readonly children: ReactNode;
-}
-
-function Notice({ danger = false, wide = false, onClose, children }: NoticeProps) {
-  const messages = useMessages(NOTICE_MESSAGES);
-  return (
-    <div className={css["notice"]} data-danger={danger ? "" : undefined} data-wide={wide ? "" : undefined}>
-      <div>{children}</div>
-      <Button look="quiet" square aria-label={messages.dismiss} onClick={onClose}>
-        <Icon name="close" size={12} />
-      </Button>
-    </div>
-  );
-}
-
 function describeProblem(
   { lang, text, number, seconds }: Language,
   problem: Exclude<Problem, { kind: "retold" | "left-out" }>,
@@ -151,6 +135,10 @@ function describeProblem(
       return messages[problem.kind](problem.detail);
     case "saved-run":
       return messages.savedRun[problem.why];
+    case "not-saved":
+      return messages.notSaved[problem.why];
+    case "masked":
+      return messages.masked;
     case "no-workers":
       return messages.noWorkers;
     case "nothing-to-step-to":

@@ -9,10 +9,18 @@ export const NOTICE_MESSAGES = defineMessages({
     "engine-failed": (detail: string) => `The simulator stopped: ${detail}. Start a new run to continue.`,
     savedRun: {
       damaged: "The saved run is damaged, so a new run has started.",
-      passwords: "Your last run used passwords, so it was not saved. A new run has started.",
+      passwords: "Your last run was not saved, because its passwords could not be masked. A new run has started.",
       "too-large":
         "Your last run was too large to save, so a new run has started. Share can save a large run as a file.",
     },
+    notSaved: {
+      storage:
+        "This run is not saved, because the browser’s storage is full or blocked. Save it as a file from Share, or delete earlier runs from the ⋯ menu.",
+      passwords:
+        "This run is not saved, because its passwords cannot be masked. To keep it, save it as a file from Share.",
+    },
+    masked:
+      "This run was saved with its passwords masked. The terminal shows each mask, such as masked-1, where you typed the password. Log in with those.",
     noWorkers: "Web Workers are unavailable here, so all members run on the page's main thread.",
     noQuorum: "The cluster has no quorum: restart, resume or reconnect a majority of its members.",
     nothingToStepTo: (step: string) =>
@@ -59,9 +67,14 @@ export const NOTICE_MESSAGES = defineMessages({
     "engine-failed": (detail) => `引擎停止了：${detail}。请开始新的运行。`,
     savedRun: {
       damaged: "保存的运行已损坏，已开始新的运行。",
-      passwords: "上一次运行用到了密码，因此没有保存。已开始新的运行。",
+      passwords: "上一次运行的密码无法遮盖，因此没有保存。已开始新的运行。",
       "too-large": "上一次运行太大，无法保存，已开始新的运行。可以通过“分享”把大的运行存为文件。",
     },
+    notSaved: {
+      storage: "浏览器的存储已满或被禁用，这次运行没有保存。请通过“分享”把它存为文件，或在 ⋯ 菜单里删除之前的运行。",
+      passwords: "这次运行的密码无法遮盖，因此没有保存。如需保留，请通过“分享”把它存为文件。",
+    },
+    masked: "这次运行保存时遮盖了密码。终端在你输入密码的位置显示了替代它的文本，例如 masked-1，请用它们登录。",
     noWorkers: "Worker 在这里无法启动，所有成员都在页面自己的线程中运行。",
     noQuorum: "集群没有多数派：请重启、恢复或重新连通多数成员。",
     nothingToStepTo: (step) => `虚拟时间一分钟之内没有下一个${step}。什么都没有移动。`,

@@ -1,3 +1,4 @@
+import { createContext, type ReactNode, use } from "react";
 import { noticeOf } from "../../../playback/store/selectors.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
@@ -5,13 +6,19 @@ import css from "./panels.module.css";
 
 const NoticeList = lazyPanel(() => import("./notice-list.tsx"));
 
+/** A notice that only the page can give, such as its offer to continue an earlier run. */
+export const PageNotice = createContext<ReactNode>(null);
+
 /** The live regions for refused commands, staged moments, a long replay's progress, and problems outside the simulation. */
 export function Notices() {
   const notice = useRunState(noticeOf);
   const problems = useRunState((state) => state.problems);
   return (
     <div className={css["notices"]}>
-      <div role="status">{notice ? <NoticeList shown={notice} /> : null}</div>
+      <div role="status">
+        {use(PageNotice)}
+        {notice ? <NoticeList shown={notice} /> : null}
+      </div>
       <div role="alert">{problems.length === 0 ? null : <NoticeList shown={problems} />}</div>
     </div>
   );
