@@ -111,7 +111,6 @@ const branchesOf = ({ spec, futures = [], ...current }: RunToShare): SpecifiedBr
 /** A caption may quote a command or a value. */
 function hideIn(text: string, masks: PasswordMasks, sentMasks: ReadonlyMap<Bytes, Bytes>): string {
   let result = masks.hideIn(text);
-  if (result === "") return result;
   for (const [secret, mask] of sentMasks)
     if (secret.length >= QUOTED_MIN) {
       const start = toText(secret.slice(0, 4 * text.length));

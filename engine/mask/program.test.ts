@@ -45,6 +45,7 @@ it.each([
   'import "@redis/client"; "redis://cache:6379"; "postgres://app@db/jobs"',
   "`redis://app:${password}@cache`",
   '({ password: process.env.PASSWORD, name: "lock" }, { password: "" }); const a=1, password=b',
+  'const url = new URL("redis://cache:6379"); ({ password: url.password }); const auth = require("./auth")',
   'const token = "mine"; ({ key: "lock", token: "mine" })',
   'if (password === "") throw new Error("Missing password: " + name + " in " + file)',
   'function connect(password: string, name = "lock") {}\ninterface A { password: string\n kind: "a" }',

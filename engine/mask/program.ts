@@ -84,7 +84,6 @@ class Program {
   readonly #isInString: Uint8Array;
   /** The declarations of each constant that has not been followed yet. */
   readonly #declarations: Map<string, RegExpExecArray[]>;
-
   #nesting = 0;
 
   constructor(text: string, masks: PasswordMasks) {
@@ -168,7 +167,9 @@ class Program {
         else this.hide(from, content.length);
       } else if (name !== undefined && /^\d{3,}$/.test(name) && before === "")
         this.hide(at - name.length, name.length, '"');
-      else if (name !== undefined && before !== ".") this.#follow(name);
+      else if (name === "require" || name === "import") return;
+      // In `url.password`, the rest of `url` is no secret.
+      else if (name !== undefined && before !== "." && !/^\??\.(?!trim)/.test(this.#text.slice(at, at + 6))) this.#follow(name);
       depth += /[([]/.test(sign) ? 1 : /[)\]]/.test(sign) ? -1 : 0;
       before = quote === undefined ? (name ?? sign) : '"';
     }
