@@ -26,25 +26,25 @@ const REASONS = { ENOENT: "does not exist", EISDIR: "is a folder", EACCES: "is n
  * @param {string} path
  */
 export async function readRunFile(path) {
-  let text;
+  let bytes;
   try {
     // A pipe or a device has no size to check first, and may never end.
-    const bytes = Buffer.concat(await createReadStream(path, { end: BYTES_MAX, highWaterMark: 2 ** 20 }).toArray());
+    bytes = Buffer.concat(await createReadStream(path, { end: BYTES_MAX, highWaterMark: 2 ** 20 }).toArray());
     if (bytes.length > BYTES_MAX) throw new Error("it is larger than 256 MiB");
-    const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
-    text = new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: true });
   } catch (error) {
     const { code = "", message } = /** @type {NodeJS.ErrnoException} */ (error);
-    if (code === "ERR_ENCODING_INVALID_ENCODED_DATA")
-      throw new UserError(`${path} is neither UTF-8 nor UTF-16. If it is a run file, save the file as UTF-8.`);
     throw new UserError(`${path} ${REASONS[code] ?? `cannot be read (${message})`}. Give the path of a run file.`);
   }
+  const { decodeText, JSON_MISTAKES, jsonErrorIn, NOT_UNICODE } = await loadEngine();
+  const { text, isValid } = decodeText(bytes);
+  const error = jsonErrorIn(text);
+  // A file that ends inside a character is truncated, and not in another encoding.
+  if (!isValid && !error?.isCut)
+    throw new UserError(`${path} ${NOT_UNICODE}. If it is a run file, save the file as UTF-8.`);
   if (!/"lockstep"\s*:\s*"?\d/.test(text))
     throw new UserError(
       `${path} is not a Lockstep run file. lockstep explore and lockstep etcd print the path of theirs.`,
     );
-  const { JSON_MISTAKES, jsonErrorIn } = await loadEngine();
-  const error = jsonErrorIn(text);
   if (error === null) return text;
   const remedy = error.mistake === undefined ? "" : ` ${JSON_MISTAKES[error.mistake][0]}`;
   throw new UserError(

@@ -17,7 +17,7 @@ function linkOf(challenge: unknown, answer: unknown): string {
   return `https://elsewhere.test/?challenge#s=1.${packed}`;
 }
 
-async function upload(page: Page, name: string, text: string): Promise<void> {
+async function upload(page: Page, name: string, text: string | Buffer): Promise<void> {
   await page
     .locator("main input[type=file]")
     .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -91,6 +91,16 @@ test("a released link is flagged, and a list that is too long changes nothing", 
   await upload(page, "class.csv", `${released("lose-a-write")}\n`.repeat(1_001));
   await expect(page.getByRole("alert")).toContainText("more than 1,000 rows");
   await expect(rowsOf(page)).toHaveCount(1);
+});
+
+test("a list in a code page is marked once the teacher has chosen it", async ({ page }) => {
+  await page.goto("./?mark&challenge=lose-a-write");
+  await upload(page, "class.csv", Buffer.from(`Emre Küçük,${released("lose-a-write")}`, "latin1"));
+  await expect(page.getByRole("alert")).toContainText("not UTF-8");
+  await expect(rowsOf(page)).toHaveCount(0);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await page.getByRole("button", { name: "Emre Küçük Windows-1252" }).click();
+  await expect(rowsOf(page)).toHaveText([/^Emre KüçükSolved/]);
 });
 
 test("a runaway program fails only its row, and cancelled marking continues", async ({ page }) => {

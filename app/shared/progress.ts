@@ -1,6 +1,7 @@
 /** The steps of the course that this browser has finished, and its predictions. Without storage, there are none. */
+import { decodeText } from "../../engine/index.ts";
 import { stepOfStory } from "../../engine/replay.ts";
-import { textOf } from "./link/text-of.ts";
+import { bytesOf } from "./link/bytes-of.ts";
 import { readStored, writeStored } from "./storage.ts";
 
 const KEY = "lockstep.progress";
@@ -44,9 +45,11 @@ export function progressFile(): Blob {
 export async function importProgress(
   file: Blob,
   course: readonly string[],
-): Promise<"imported" | "not-progress" | "no-storage"> {
+): Promise<"imported" | "not-progress" | "not-unicode" | "no-storage"> {
+  const { text, isValid } = decodeText(await bytesOf(file.slice(0, FILE_BYTES_MAX)));
+  if (!isValid) return "not-unicode";
   try {
-    const content = JSON.parse(await textOf(file.slice(0, FILE_BYTES_MAX))) as Record<string, unknown>;
+    const content = JSON.parse(text) as Record<string, unknown>;
     const { progress, finished, predictions } = content;
     if (progress !== 1 || !Array.isArray(finished)) return "not-progress";
     const steps = new Set((finished as string[]).map(stepOfStory).filter((id) => course.includes(id)));

@@ -21,7 +21,6 @@ import { alwaysPassesEndpoints } from "./etcdctl-env.ts";
 import { readCommandLine } from "./flags.ts";
 import { lastLine } from "./log.ts";
 import { runFilePieces } from "./report.ts";
-import { readTextFile } from "./text-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-command-"));
 afterAll(() => rm(folder, { recursive: true }));
@@ -42,6 +41,8 @@ describe("a usage error is one line and exit code 2, before the command starts",
     [["--seed", "1", "2", "--strict", "--"], 'Unexpected argument "2"'],
     [["--faults", join(folder, "none")], "none: there is no such file."],
     [["--faults", folder], ": it is a directory."],
+    [["--faults", file("wide.txt", Buffer.from("heal", "utf16le"))], "nor UTF-16 with a byte order mark."],
+    [["--faults", file("1252.txt", Buffer.from("# café", "latin1"))], "Save the file as UTF-8."],
     [["--out", folder], "name a file, not a directory."],
     [["--out", join(folder, "no", "run.json")], "there is no directory"],
     [["--allow-host", "http://a"], "An allowed host must be a name"],
@@ -91,17 +92,6 @@ it.each([
   [["myapp", "--endpoints=a"], false],
 ])("ETCDCTL_ENDPOINTS is left out for %j: %s", (command, isLeftOut) => {
   expect(alwaysPassesEndpoints(command)).toBe(isLeftOut);
-});
-
-it("a text file may be UTF-16 without a byte order mark, and a module also Windows-1252", () => {
-  const text = "when key “é” exists, heal";
-  const files = [
-    Buffer.from(text, "utf16le"),
-    Buffer.from(text, "utf16le").swap16(),
-    Buffer.from("when key \x93\xe9\x94 exists, heal", "latin1"),
-  ];
-  expect(files.map((bytes) => readTextFile(file("encoded", bytes)))).toEqual([text, text, text]);
-  expect(() => readTextFile(file("encoded", files[2]!), "--faults", true)).toThrow("Save the file as UTF-8");
 });
 
 it("the library reports events under their standard names and their aliases", async () => {

@@ -140,7 +140,7 @@ export function faultSources({ faults }: CommandLine): (FaultFile & { readonly n
   return faults.map((fault) => {
     const { isFile, value } = fault;
     if (isFile)
-      return { name: value, text: readTextFile(value, "--faults", true), place: (line) => `${value}, line ${line}` };
+      return { name: value, text: readTextFile(value, "--faults"), place: (line) => `${value}, line ${line}` };
     const name = inline.length === 1 ? "--fault" : `--fault number ${inline.indexOf(fault) + 1}`;
     return { name, text: value, place: (line) => (/[\r\n]/.test(value) ? `${name}, line ${line}` : name) };
   });

@@ -4,3 +4,4 @@ export { startEtcd } from "./cluster.ts";
 export { etcdCommand } from "./command.ts";
 export { exploreCommand } from "./explore/command.ts";
 export { JSON_MISTAKES, jsonErrorIn } from "../base/json-syntax.ts";
+export { decodeText, NOT_UNICODE } from "../base/text.ts";

@@ -1,7 +1,6 @@
-// Reads a text file named on the command line, detecting the encodings that Windows tools write.
-
-import { isUtf8 } from "node:buffer";
+/** Reads a file that is named on the command line. */
 import { closeSync, openSync, readSync } from "node:fs";
+import { type DecodedText, decodeText, NOT_UNICODE } from "../base/text.ts";
 import { UsageError } from "./usage.ts";
 
 const BYTES_MAX = 64 * 2 ** 20;
@@ -13,11 +12,17 @@ const REASONS: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
 };
 
-/**
- * @param flag the flag that named the file, for the error message
- * @param needsUnicode a guess at another encoding could garble a key's name
- */
-export function readTextFile(path: string, flag = "file", needsUnicode = false): string {
+/** @param flag the flag that named the file, for the error message */
+export function readTextFile(path: string, flag: string): string {
+  const { text, isValid } = readDecoded(path, flag);
+  if (!isValid) throw notUnicode(path, flag);
+  return text;
+}
+
+export const notUnicode = (path: string, flag: string): UsageError =>
+  new UsageError(`${flag} ${path}: it ${NOT_UNICODE}. Save the file as UTF-8.`);
+
+export function readDecoded(path: string, flag: string): DecodedText {
   let bytes: Buffer;
   try {
     bytes = readStart(path, BYTES_MAX + 1);
@@ -25,11 +30,7 @@ export function readTextFile(path: string, flag = "file", needsUnicode = false):
     throw new UsageError(`${flag} ${path}: ${reasonOf(error)}.`);
   }
   if (bytes.length > BYTES_MAX) throw new UsageError(`${flag} ${path}: it is larger than ${BYTES_MAX / 2 ** 20} MiB.`);
-  const encoding = encodingOf(bytes);
-  if (encoding !== "windows-1252") return new TextDecoder(encoding).decode(bytes);
-  if (needsUnicode) throw new UsageError(`${flag} ${path}: it is neither UTF-8 nor UTF-16. Save the file as UTF-8.`);
-  // Some Node releases decode Windows-1252 as Latin-1, which lacks the curly quotes.
-  return bytes.toString("latin1").replace(/[\x91-\x94]/g, (byte) => "‘’“”".charAt(byte.charCodeAt(0) - 0x91));
+  return decodeText(bytes);
 }
 
 /** A pipe or a device has no size to check first, and may never end. */
@@ -47,12 +48,4 @@ function readStart(path: string, most: number): Buffer {
 export function reasonOf(error: unknown): string {
   const { code = "", message } = error as NodeJS.ErrnoException;
   return REASONS[code] ?? message;
-}
-
-/** UTF-16 is what `>` writes in Windows PowerShell, and Windows-1252 is what older Windows editors save. */
-function encodingOf(bytes: Buffer): string {
-  const start = bytes.toString("hex", 0, 2);
-  if (start === "fffe" || (bytes[0] !== 0 && bytes[1] === 0)) return "utf-16le";
-  if (start === "feff" || (bytes[0] === 0 && bytes[1] !== 0)) return "utf-16be";
-  return isUtf8(bytes) ? "utf-8" : "windows-1252";
 }

@@ -87,7 +87,7 @@ describe("shells", () => {
     const utf16 = () => Buffer.from(`\uFEFF${text}`, "utf16le");
     for (const content of [text, `\uFEFF${text}`, utf16(), utf16().swap16()]) {
       write(file, content);
-      expect(readTextFile(file)).toBe(text);
+      expect(readTextFile(file, "--faults")).toBe(text);
     }
   });
 });

@@ -47,7 +47,7 @@ export const AREAS = {
     tests: ["app/pages/mark/!(list).test.ts"],
   },
   "class-list": {
-    mutate: filesIn("app/pages/mark", "columns find-links headings list list-text"),
+    mutate: filesIn("app/pages/mark", "columns find-links headings list code-pages"),
     tests: ["app/pages/mark/{list,relevant-rows,report}.test.ts"],
   },
   kit: {

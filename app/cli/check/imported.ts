@@ -4,7 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { importKey, isRelative } from "../../../engine/guest/paste/import-paths.ts";
 import type { ImportedFiles } from "../../../engine/labs/own/draft.ts";
 import { splitSource } from "../../../engine/labs/own/driver.ts";
-import { readTextFile } from "../../../engine/node/text-file.ts";
+import { readCode } from "./source.ts";
 
 const FILES_MAX = 64;
 const BYTES_MAX = 128 * 1024;
@@ -37,7 +37,7 @@ function read(importer: string, specifier: string): Found | undefined {
       const stats = statSync(path, { throwIfNoEntry: false });
       if (!stats?.isFile()) continue;
       if (stats.size > BYTES_MAX) return undefined;
-      const text = readTextFile(path);
+      const text = readCode(path);
       return { path, text: path.endsWith(".json") ? `module.exports = ${text}` : text };
     } catch {
       // The draft does without a file that cannot be read, as it does in the editor.

@@ -1,7 +1,8 @@
 /** Reads the files of `lockstep check` as one source, and maps that source's lines back to them. */
 import { confirmed, joinSource, placeOf, splitSource } from "../../../engine/labs/own/driver.ts";
-import { readTextFile } from "../../../engine/node/text-file.ts";
+import { notUnicode, readDecoded } from "../../../engine/node/text-file.ts";
 import { UsageError } from "../../../engine/node/usage.ts";
+import { isGarbledCode } from "../../shared/garbled-code.ts";
 import { withInstalledRedlock } from "./installed.ts";
 
 export interface Paths {
@@ -16,8 +17,15 @@ export interface Located {
   readonly driverLine?: number;
 }
 
+/** @param flag the flag that named the file, for the error message */
+export function readCode(path: string, flag = "Cannot read"): string {
+  const decoded = readDecoded(path, flag);
+  if (isGarbledCode(decoded)) throw notUnicode(path, flag);
+  return decoded.text;
+}
+
 function readDriver(path: string): string {
-  const text = readTextFile(path, "--driver").replaceAll("\r\n", "\n");
+  const text = readCode(path, "--driver").replaceAll("\r\n", "\n");
   if (text.trim() === "") throw new UsageError(`--driver ${path}: it is empty. Draft one with --print-driver.`);
   const own = confirmed(text);
   // An empty line replaces the seal, so that the report's line numbers are those of the file.
@@ -25,7 +33,7 @@ function readDriver(path: string): string {
 }
 
 export function readSource({ file, driverFile }: Paths): string {
-  const text = readTextFile(file, "Cannot read");
+  const text = readCode(file);
   const source = driverFile === undefined ? text : joinSource({ ...splitSource(text), driver: readDriver(driverFile) });
   return withInstalledRedlock(source, file);
 }

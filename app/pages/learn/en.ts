@@ -77,6 +77,7 @@ export const EN = {
   progressResults: {
     imported: "The file’s steps have been added.",
     "not-progress": "This is not a Lockstep progress file.",
+    "not-unicode": "The file is neither UTF-8 nor UTF-16 with a byte order mark. Save a progress file as UTF-8.",
     "no-storage": "This browser does not let Lockstep store progress.",
   },
   ownChallenge: "Open a challenge file",

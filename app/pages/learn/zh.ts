@@ -26,6 +26,7 @@ export const ZH: typeof EN = {
   progressResults: {
     imported: "已加入文件里完成的课程。",
     "not-progress": "这不是 Lockstep 的进度文件。",
+    "not-unicode": "文件既不是 UTF-8，也不是带字节顺序标记的 UTF-16。请把进度文件另存为 UTF-8。",
     "no-storage": "这个浏览器不允许 Lockstep 保存进度。",
   },
   ownChallenge: "打开挑战文件",

@@ -2,7 +2,7 @@ import { deflateRawSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { linksIn } from "./find-links.ts";
 import { headerOf, kindsOf } from "./headings.ts";
-import { type List, MEGABYTES_MAX, readList, readListFile, ROWS_MAX, type Sheet } from "./list.ts";
+import { type List, MEGABYTES_MAX, readList, ROWS_MAX, type Sheet } from "./list.ts";
 
 function linkOf(seed: number): string {
   const answer = Array.from({ length: 40 }, (_, i) => seed * i ** 3);
@@ -87,19 +87,6 @@ it.each([",", " "])("keeps the rows with no link and a truncated one, with %j", 
 });
 
 it.each([
-  ["张三", Buffer.from(`\uFEFF张三,${A}`)],
-  ["张三", Buffer.from(`\uFEFF张三\t${A}`, "utf16le")],
-  ["张三", Buffer.from(`\xd5\xc5\xc8\xfd,${A}`, "latin1")],
-  ["Jérémy Conceição", Buffer.from(`Jérémy Conceição,${A}`, "latin1")],
-  ["张三\uFFFD", Buffer.from(`张三\uFFFD,${A}`)],
-  ["张三\uFFFD", Buffer.from(`\uFEFF张三\uFFFD,${A}`, "utf16le")],
-  ["张三\uFFFD", Buffer.from(`\uFEFF张三\uFFFD,${A}`, "utf16le").swap16()],
-  ["Müller", Buffer.from(`Müller,${A}`, "latin1")],
-])("decodes %s (%#)", async (name, bytes) => {
-  expect(pairsOf(await readListFile(new Blob([bytes])))).toEqual([{ name, link: A }]);
-});
-
-it.each([
   [`Hello\n${A}\n${B}\nThanks`, both("", "")],
   [
     `Ann,${A.slice(0, 80)}\n${A.slice(80, 120)}\nBo,${B}`,
@@ -165,9 +152,9 @@ it("tells namesakes apart by their class, and ignores capitals", () => {
   expect(entries.map(({ student }) => student === entries[0]?.student)).toEqual([true, true, false]);
 });
 
-it("refuses a large list without reading it", async () => {
+it("refuses a large list", () => {
   const size = MEGABYTES_MAX * 1_000_000 + 1;
-  expect([readList("\0".repeat(size)), await readListFile({ size } as Blob)]).toEqual(["too-large", "too-large"]);
+  expect(readList("\0".repeat(size))).toBe("too-large");
 });
 
 it("refuses too many rows, a workbook, and a list without links", () => {

@@ -4,11 +4,10 @@ import Papa from "papaparse";
 import { distinctionsIn, nameIn, studentColumns } from "./columns.ts";
 import { beforeLinks, hasLink, linksIn, unwrapLinks, withoutLinks } from "./find-links.ts";
 import { type Cells, headerOf, kindsOf } from "./headings.ts";
-import { listTextOf } from "./list-text.ts";
 
 export const ROWS_MAX = 1_000;
 export const MEGABYTES_MAX = 20;
-const BYTES_MAX = MEGABYTES_MAX * 1_000_000;
+export const BYTES_MAX = MEGABYTES_MAX * 1_000_000;
 const NAME_LENGTH_MAX = 200;
 const COLUMNS_MAX = 500;
 const DELIMITERS = ["\t", ";", ","];
@@ -33,10 +32,6 @@ export interface Sheet {
 
 export type ListProblem = "too-many" | "too-large" | "not-text" | "no-links";
 export type List = Sheet | ListProblem;
-
-export async function readListFile(file: Blob): Promise<List> {
-  return file.size > BYTES_MAX ? "too-large" : readList(await listTextOf(file));
-}
 
 export function readList(given: string): List {
   if (given.length > BYTES_MAX) return "too-large";

@@ -6,14 +6,16 @@ import { useLang, useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";
 import { siteUrl } from "../../shared/url/site.ts";
+import { CodePageChoice } from "./code-page-choice.tsx";
+import type { Desk } from "./desk.ts";
 import { Frame } from "./frame.tsx";
-import { readList } from "./list.ts";
 import css from "./mark.module.css";
-import type { Marking } from "./marking.ts";
 import { MARK_MESSAGES } from "./messages.ts";
 import { Results } from "./results.tsx";
 
-export function MarkPage({ marking, onFile }: { readonly marking: Marking; readonly onFile: (file: File) => void }) {
+export function MarkPage({ desk }: { readonly desk: Desk }) {
+  const { marking } = desk;
+  const { readings } = useStore(desk.store);
   const messages = useMessages(MARK_MESSAGES);
   const lang = useLang();
   const problem = useStore(marking.store, (state) => state.problem);
@@ -31,12 +33,19 @@ export function MarkPage({ marking, onFile }: { readonly marking: Marking; reado
       {/* Some browsers check spelling on a server. */}
       <textarea id={id} ref={list} rows={5} wrap="off" spellCheck={false} />
       <p className={css["bar"]}>
-        <Button look="solid" onClick={() => marking.start(readList(list.current?.value ?? ""))}>
+        <Button look="solid" onClick={() => desk.mark(list.current?.value ?? "")}>
           {messages.mark}
         </Button>
-        <FileButton label={messages.open} accept=".csv,.tsv,.txt" onFile={onFile} />
+        <FileButton label={messages.open} accept=".csv,.tsv,.txt" onFile={(file) => void desk.openFile(file)} />
       </p>
       {problem && <p role="alert">{messages.problems[problem]}</p>}
+      {readings.length > 0 && (
+        <CodePageChoice
+          readings={readings}
+          onChoose={(text) => desk.mark(text)}
+          onCancel={() => desk.dismissReadings()}
+        />
+      )}
       <Results marking={marking} />
     </Frame>
   );

@@ -14,15 +14,14 @@ import { pathOf } from "../challenge/links.ts";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
 import { builtIn, CHALLENGE_IDS, challengeIn } from "../../shared/challenge/open.ts";
 import { Chooser } from "./chooser.tsx";
-import { readListFile } from "./list.ts";
-import { Marking } from "./marking.ts";
+import { Desk } from "./desk.ts";
 import { MarkPage } from "./page.tsx";
 
 const SHOWN_LENGTH = 40;
 
 export function startMarking(root: HTMLElement): void {
   let shown: ReturnType<typeof renderRoot> | undefined;
-  let marking: Marking | undefined;
+  let desk: Desk | undefined;
 
   function render(view: ReactElement): void {
     shown?.unmount();
@@ -35,13 +34,13 @@ export function startMarking(root: HTMLElement): void {
 
   function show(named: LinkResult<NamedChallenge>, from: "file" | "link"): void {
     if (!named.ok) return choose((lang) => describeFileProblem(lang, named.problem, from));
-    marking = new Marking(named.value);
-    render(<MarkPage marking={marking} onFile={(file) => void open(file)} />);
+    desk = new Desk(named.value);
+    render(<MarkPage desk={desk} />);
   }
 
   /** A file is the challenge until one has been chosen, and then a list. */
   async function open(file: File): Promise<void> {
-    if (marking) return marking.start(await readListFile(file));
+    if (desk) return await desk.openFile(file);
     const named = await readChallengeFile(file);
     if (named.ok) {
       replaceUrl(siteUrl(await pathOf(named.value, { isMarking: true })));

@@ -5,6 +5,7 @@ import { courseOf } from "../../../engine/outcomes.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { isChallengeLink } from "../link/fragment.ts";
 import { packLink } from "../link/link.ts";
+import { decodeFile } from "../link/run-file.ts";
 import {
   decodeChallenge,
   encodeChallenge,
@@ -81,6 +82,16 @@ it("a file is the same challenge in any spacing and encoding, and another after 
   expect(await readChallengeFile(new Blob(['{\n"challenge": 1,\n}\n']))).toMatchObject({
     problem: { detail: "line 3, column 1" },
   });
+});
+
+it.each([
+  [Buffer.from('{"challenge":1}', "utf16le"), /nor UTF-16 with a byte order mark/],
+  [Buffer.from('{"challenge":1}', "utf16le").swap16(), /nor UTF-16 with a byte order mark/],
+  [Buffer.from('{"challenge":1,"title":"café"}', "latin1"), /Save the file as UTF-8/],
+  [Buffer.from('{"challenge":1,"title":"锁').subarray(0, -1), /is truncated/],
+])("a file with invalid bytes is refused with the cause, also as a run file (%#)", async (bytes, message) => {
+  for (const result of [await readChallengeFile(new Blob([bytes])), await decodeFile(new Blob([bytes]))])
+    expect(result.ok || describeFileProblem("en", result.problem)).toMatch(message);
 });
 
 it.each([...CHALLENGE_FILES])("%s fits in a link", async (_, file) => {

@@ -3,10 +3,10 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Challenge, Move, Repair } from "../../../engine/challenge.ts";
-import { integer } from "../../../engine/index.ts";
+import { decodeText, integer } from "../../../engine/index.ts";
+import { bytesOf } from "../link/bytes-of.ts";
 import { type LinkResult, packLink, refuse, tooLarge, unpackLink } from "../link/link.ts";
-import { parseObject } from "../link/run-file.ts";
-import { unicodeTextOf } from "../link/text-of.ts";
+import { parseFile } from "../link/run-file.ts";
 import { MovesSchema, readBreak } from "./break-file.ts";
 import { CHALLENGE_FORM, FieldError, read } from "./fields.ts";
 import { readFix, readRepair } from "./fix-file.ts";
@@ -56,9 +56,7 @@ export function parseChallenge(given: unknown): LinkResult<Challenge> {
 export async function readChallengeFile(file: Blob): Promise<LinkResult<NamedChallenge>> {
   // Indentation and UTF-16 make a file larger than its JSON.
   if (file.size > 10 * BYTES_MAX) return tooLarge(BYTES_MAX);
-  const text = await unicodeTextOf(file);
-  if (text === null) return refuse({ why: "damaged", isNotUnicode: true });
-  const json = parseObject(text);
+  const json = parseFile(decodeText(await bytesOf(file)));
   return json.ok ? named(json.value) : json;
 }
 

@@ -1,8 +1,17 @@
 /** Encodes and decodes run files: a link's body as plain JSON, with higher limits. Files are as untrusted as links. */
-import { bodyOf, FILE_LIMITS, jsonErrorIn, RUN_FILE_FORM, runFileOf, type RunToShare } from "../../../engine/index.ts";
+import {
+  bodyOf,
+  type DecodedText,
+  decodeText,
+  FILE_LIMITS,
+  jsonErrorIn,
+  RUN_FILE_FORM,
+  runFileOf,
+  type RunToShare,
+} from "../../../engine/index.ts";
 import { hasChallenge, hasStory } from "./body-kind.ts";
+import { bytesOf } from "./bytes-of.ts";
 import { type LinkResult, refuse, parseRun, type SharedRun, tooLarge } from "./link.ts";
-import { textOf, unicodeTextOf } from "./text-of.ts";
 
 export function encodeFile(run: RunToShare): LinkResult<Blob> {
   const checked = parseRun(bodyOf(run), FILE_LIMITS);
@@ -16,11 +25,13 @@ const PARTS_MAX = 16 * FILE_LIMITS.commands;
 
 export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
   if (file.size > FILE_LIMITS.bytes) return tooLarge(FILE_LIMITS.bytes);
-  const text = await unicodeTextOf(file);
-  if (!/"lockstep"\s*:\s*"?\d/.test(text ?? (await textOf(file)))) return refuse({ why: "not-a-link" });
-  if (text === null) return refuse({ why: "damaged", isNotUnicode: true });
+  const decoded = decodeText(await bytesOf(file));
+  const { text, isValid } = decoded;
+  // An image or an archive is invalid text too, but saving it as UTF-8 would not help.
+  const isGarbledJson = !isValid && /^[\s\0]*\{/.test(text);
+  if (!isGarbledJson && !/"lockstep"\s*:\s*"?\d/.test(text)) return refuse({ why: "not-a-link" });
   if (partsIn(text) > PARTS_MAX) return refuse({ why: "too-large", of: "commands", limit: FILE_LIMITS.commands });
-  const json = parseObject(text);
+  const json = parseFile(decoded);
   if (!json.ok) return json;
   const { lockstep: form, ...body } = json.value;
   if (form === RUN_FILE_FORM) return parseRun(body, FILE_LIMITS);
@@ -33,14 +44,20 @@ export async function decodeFile(file: Blob): Promise<LinkResult<SharedRun>> {
 }
 
 export async function isStoryFile(file: Blob): Promise<boolean> {
-  return file.size <= FILE_LIMITS.bytes && hasStory(await textOf(file));
+  return file.size <= FILE_LIMITS.bytes && hasStory(decodeText(await bytesOf(file)).text);
 }
 
 export async function isChallengeFile(file: Blob): Promise<boolean> {
-  return file.size <= FILE_LIMITS.bytes && hasChallenge(await textOf(file));
+  return file.size <= FILE_LIMITS.bytes && hasChallenge(decodeText(await bytesOf(file)).text);
 }
 
-export function parseObject(text: string): LinkResult<Readonly<Record<string, unknown>>> {
+export function parseFile({ text, isValid }: DecodedText): LinkResult<Readonly<Record<string, unknown>>> {
+  const json = parseObject(text);
+  // A file that ends inside a character is truncated, and not in another encoding.
+  return isValid || (!json.ok && json.problem.why === "cut") ? json : refuse({ why: "damaged", isNotUnicode: true });
+}
+
+function parseObject(text: string): LinkResult<Readonly<Record<string, unknown>>> {
   try {
     return { ok: true, value: JSON.parse(text) as Record<string, unknown> };
   } catch {

@@ -1,6 +1,6 @@
 /** Above the editor: where the text comes from, and what it runs on. */
 import { useState } from "react";
-import { SOURCE_MAX } from "../../../../engine/index.ts";
+import { decodeText, SOURCE_MAX } from "../../../../engine/index.ts";
 import {
   joinSource,
   isOtherRuntime,
@@ -13,12 +13,14 @@ import {
   versionsIn,
   withRedlock,
 } from "../../../../engine/lock-labs.ts";
-import { useMessages } from "../../../i18n/store.ts";
-import { textOf } from "../../../shared/link/text-of.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { isGarbledCode } from "../../../shared/garbled-code.ts";
+import { bytesOf } from "../../../shared/link/bytes-of.ts";
 import { FileButton } from "../../../shared/ui/file-button.tsx";
 import { Button } from "../../../shared/ui/button.tsx";
 import { saveFile } from "../../../shared/ui/save-file.ts";
 import { Select } from "../../../shared/ui/select.tsx";
+import { describeFileProblem } from "../../../views/file-problem.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import css from "./code.module.css";
 import { DraftMenu } from "./draft-menu.tsx";
@@ -36,12 +38,17 @@ interface Props {
 
 export function Toolbar({ program, source, current, onBack }: Props) {
   const [messages, { back }] = [useMessages(CODE_MESSAGES), useMessages(SEARCH_MESSAGES)];
-  const [refused, setRefused] = useState<{ readonly name: string; readonly text: string } | null>(null);
+  const lang = useLang();
+  const [refused, setRefused] = useState<{ readonly reason: string; readonly text: string } | null>(null);
   const { text, edit } = program;
   const save = (): void => saveFile(new Blob([text], { type: "text/plain" }), "lock.ts");
   const open = async (file: File): Promise<void> => {
-    const read = file.size > 4 * SOURCE_MAX ? null : (await textOf(file)).replaceAll(/\r\n?/g, "\n");
-    if (read === null || read.includes("\0") || read.length > SOURCE_MAX) setRefused({ name: file.name, text });
+    const refuse = (reason: string): void => setRefused({ reason, text });
+    if (file.size > 4 * SOURCE_MAX) return refuse(messages.notText(file.name, SOURCE_MAX));
+    const decoded = decodeText(await bytesOf(file));
+    if (isGarbledCode(decoded)) return refuse(describeFileProblem(lang, { why: "damaged", isNotUnicode: true }));
+    const read = decoded.text.replaceAll(/\r\n?/g, "\n");
+    if (read.length > SOURCE_MAX) refuse(messages.notText(file.name, SOURCE_MAX));
     else edit(read, true);
   };
   const chooseRedlock = (version: string): void => {
@@ -85,7 +92,7 @@ export function Toolbar({ program, source, current, onBack }: Props) {
         </p>
       )}
       {refused?.text === text ? (
-        <p role="alert">{messages.notText(refused.name, SOURCE_MAX)}</p>
+        <p role="alert">{refused.reason}</p>
       ) : (
         <p>
           {[
