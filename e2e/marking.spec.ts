@@ -103,6 +103,21 @@ test("a list in a code page is marked once the teacher has chosen it", async ({ 
   await expect(rowsOf(page)).toHaveText([/^Emre KüçükSolved/]);
 });
 
+test("marks and pasted text survive a reload, until they are deleted in any tab", async ({ page, context }) => {
+  await page.goto("./?mark&challenge=lose-a-write");
+  await upload(page, "class.csv", `Ann,${released("lose-a-write")}`);
+  await expect(rowsOf(page)).toHaveText([/^AnnSolved/]);
+  await page.getByRole("textbox").fill("Bo");
+  await page.reload();
+  await expect(rowsOf(page)).toHaveText([/^AnnSolved/]);
+  await expect(page.getByRole("textbox")).toHaveValue("Bo");
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(rowsOf(other)).toHaveText([/^AnnSolved/]);
+  await button(other, "Delete: Ann").click();
+  await expect(rowsOf(page)).toHaveCount(0);
+});
+
 test("a runaway program fails only its row, and cancelled marking continues", async ({ page }) => {
   test.slow();
   const { program, solution } = fileOf("no-expiry") as Record<"program" | "solution", string[]>;

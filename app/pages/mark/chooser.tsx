@@ -1,12 +1,15 @@
 /** Asks which challenge is to be marked. */
+import { useState } from "react";
 import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
+import { Button } from "../../shared/ui/button.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";
 import { siteUrl } from "../../shared/url/site.ts";
 import type { Rejection } from "../challenge/claims.tsx";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
 import { Frame } from "./frame.tsx";
 import { MARK_MESSAGES } from "./messages.ts";
+import { countKeptLists, deleteAllLists } from "./stored-lists.ts";
 
 interface Props {
   readonly problem: Rejection | null;
@@ -16,6 +19,11 @@ interface Props {
 export function Chooser({ problem, onFile }: Props) {
   const messages = useMessages(MARK_MESSAGES);
   const lang = useLang();
+  const [keptCount, setKeptCount] = useState(countKeptLists);
+  const deleteAll = (): void => {
+    deleteAllLists();
+    setKeptCount(countKeptLists());
+  };
   return (
     <Frame title={messages.title}>
       {problem && <p role="alert">{problem(lang)}</p>}
@@ -30,6 +38,11 @@ export function Chooser({ problem, onFile }: Props) {
           </li>
         ))}
       </ul>
+      {keptCount > 0 && (
+        <p>
+          <Button onClick={deleteAll}>{messages.deleteAll(keptCount)}</Button>
+        </p>
+      )}
     </Frame>
   );
 }

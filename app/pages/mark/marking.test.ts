@@ -15,7 +15,7 @@ import { countsOf, identicalGroups, lineOf } from "./report.ts";
 const namedBy = (id: string) => (builtIn(id) as { value: NamedChallenge }).value;
 
 async function started(id: string, answers: readonly (Answer | null)[]): Promise<Marking> {
-  const marking = new Marking(namedBy(id));
+  const marking = new Marking(namedBy(id), () => undefined);
   const entries = answers.map(async (answer, line) => {
     const link = answer === null ? "" : ((await encodeChallenge(marking.named, answer)) as { value: string }).value;
     return { name: "", link, line, student: undefined, cells: [] };

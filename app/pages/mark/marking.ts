@@ -3,7 +3,7 @@ import { createStore } from "zustand/vanilla";
 import type { Move, Repair } from "../../../engine/challenge.ts";
 import { yieldToEventLoop } from "../../../engine/worker/time-slices.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
-import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
+import { type Answer, fingerprintOf, type NamedChallenge } from "../../shared/challenge/file.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { pathOf } from "../challenge/links.ts";
 import { type HandIn, readHandIn } from "./hand-in.ts";
@@ -34,12 +34,16 @@ interface State {
 export class Marking {
   readonly store = createStore<State>(() => ({ headings: [], rows: [], isRunning: false, problem: null }));
   readonly named: NamedChallenge;
-  readonly #verdicts = new Map<string, Verdict>();
+  /** By the fingerprint of the answer and its revision. An answer that is here is not run again. */
+  readonly verdicts = new Map<string, Verdict>();
+  readonly #onVerdict: () => void;
   #abort = new AbortController();
   /** A cancelled row may still be using the engine, so the next pass waits for it. */
   #pass: Promise<void> = Promise.resolve();
 
-  constructor(named: NamedChallenge) {
+  /** @param onVerdict called when `verdicts` has a new one */
+  constructor(named: NamedChallenge, onVerdict: () => void) {
+    this.#onVerdict = onVerdict;
     this.named = named;
   }
 
@@ -79,9 +83,13 @@ export class Marking {
     const handIn = readHandIn(entry.link, this.named);
     if ("reason" in handIn)
       return { ...entry, isForAnother: handIn.isForAnother, verdict: { outcome: "unjudged", reason: handIn.reason } };
-    const key = JSON.stringify([handIn.judge.revision, handIn.answer]);
-    const verdict = this.#verdicts.get(key) ?? (await verdictOn(handIn, signal).catch(failure));
-    if (!signal.aborted && verdict.outcome !== "unjudged") this.#verdicts.set(key, verdict);
+    const key = fingerprintOf([handIn.judge.revision, handIn.answer]);
+    const known = this.verdicts.get(key);
+    const verdict = known ?? (await verdictOn(handIn, signal).catch(failure));
+    if (!known && !signal.aborted && verdict.outcome !== "unjudged") {
+      this.verdicts.set(key, verdict);
+      this.#onVerdict();
+    }
     return { ...entry, handIn, verdict, answerKey: keyOf(handIn.answer), watch: await watchPath(handIn) };
   }
 }

@@ -1,5 +1,5 @@
 /** Takes a list of names and links, and shows how it is marked. */
-import { useId, useRef } from "react";
+import { useId } from "react";
 import { useStore } from "zustand";
 import { localize } from "../../i18n/messages.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
@@ -9,17 +9,18 @@ import { siteUrl } from "../../shared/url/site.ts";
 import { CodePageChoice } from "./code-page-choice.tsx";
 import type { Desk } from "./desk.ts";
 import { Frame } from "./frame.tsx";
+import { KeptLists } from "./kept-lists.tsx";
 import css from "./mark.module.css";
 import { MARK_MESSAGES } from "./messages.ts";
 import { Results } from "./results.tsx";
 
 export function MarkPage({ desk }: { readonly desk: Desk }) {
   const { marking } = desk;
-  const { readings } = useStore(desk.store);
+  const { readings, pasted, isUnsaved } = useStore(desk.store);
   const messages = useMessages(MARK_MESSAGES);
   const lang = useLang();
   const problem = useStore(marking.store, (state) => state.problem);
-  const list = useRef<HTMLTextAreaElement>(null);
+  const text = pasted?.text ?? "";
   const id = useId();
   return (
     <Frame title={messages.titleFor(localize(marking.named.challenge.title, lang))}>
@@ -31,9 +32,17 @@ export function MarkPage({ desk }: { readonly desk: Desk }) {
         <b>{messages.list}</b> {messages.about}
       </label>
       {/* Some browsers check spelling on a server. */}
-      <textarea id={id} ref={list} rows={5} wrap="off" spellCheck={false} />
+      <textarea
+        id={id}
+        value={text}
+        onChange={({ target }) => desk.type(target.value)}
+        autoComplete="off"
+        rows={5}
+        wrap="off"
+        spellCheck={false}
+      />
       <p className={css["bar"]}>
-        <Button look="solid" onClick={() => desk.mark(list.current?.value ?? "")}>
+        <Button look="solid" onClick={() => desk.mark(text)}>
           {messages.mark}
         </Button>
         <FileButton label={messages.open} accept=".csv,.tsv,.txt" onFile={(file) => void desk.openFile(file)} />
@@ -46,6 +55,8 @@ export function MarkPage({ desk }: { readonly desk: Desk }) {
           onCancel={() => desk.dismissReadings()}
         />
       )}
+      {isUnsaved && <p role="alert">{messages.notSaved}</p>}
+      <KeptLists desk={desk} />
       <Results marking={marking} />
     </Frame>
   );

@@ -51,6 +51,8 @@ export function startMarking(root: HTMLElement): void {
   currentTheme();
   document.documentElement.dataset["view"] = "story";
   addEventListener("hashchange", () => location.reload());
+  // A page that returns with Back has missed the other tabs' changes.
+  for (const type of ["storage", "pageshow"]) addEventListener(type, () => desk?.refresh());
   onDroppedFile((file) => void open(file));
   const id = queryParam("challenge") ?? "";
   if (CHALLENGE_IDS.includes(id)) show(builtIn(id), "link");
