@@ -1,6 +1,4 @@
 /** Flags and help text of `lockstep etcd`. Usage errors are reported before the cluster starts. */
-import { accessSync, constants, existsSync, statSync } from "node:fs";
-import { dirname } from "node:path";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
 import { checkOption, type FlagTable, type FlagValues, parseUnchecked, spellingsOf } from "./arguments.ts";
@@ -8,7 +6,8 @@ import type { FaultFile } from "../gateway/faults/file.ts";
 import { UsageError } from "./usage.ts";
 import { lockstepLine } from "./launcher.ts";
 import { numberIn, portOptions } from "./options.ts";
-import { readTextFile, reasonOf } from "./text-file.ts";
+import { checkWritable, RUN_FILE } from "./output-file.ts";
+import { readTextFile } from "./text-file.ts";
 
 const EXAMPLE_FAULT = "when a client holds the lock, crash the leader";
 
@@ -122,7 +121,7 @@ function isOwnFlag(arg: string, table: FlagTable): boolean {
 export function optionsOf({ seed, members, release, page, out, ...rest }: Flags): EtcdOptions {
   if (page !== undefined && !(/^https?:/.test(page) && URL.canParse(page)))
     throw new UsageError(`--page ${page}: the URL must start with http:// or https://.`);
-  if (out !== undefined) checkWritable(out, "--out");
+  if (out !== undefined) checkWritable(out, "--out", RUN_FILE);
   const number = (text: string | undefined): number | undefined => (text === undefined ? undefined : numberIn(text));
   return {
     seed: number(seed),
@@ -144,20 +143,6 @@ export function faultSources({ faults }: CommandLine): (FaultFile & { readonly n
     const name = inline.length === 1 ? "--fault" : `--fault number ${inline.indexOf(fault) + 1}`;
     return { name, text: value, place: (line) => (/[\r\n]/.test(value) ? `${name}, line ${line}` : name) };
   });
-}
-
-export function checkWritable(file: string, flag: string): void {
-  const fail = (reason: string): UsageError => new UsageError(`${flag} ${file}: ${reason}.`);
-  const exists = existsSync(file);
-  if (file === "" || /[\\/]$/.test(file) || (exists && statSync(file).isDirectory()))
-    throw fail("name a file, not a directory");
-  if (!existsSync(dirname(file)) || !statSync(dirname(file)).isDirectory())
-    throw fail(`there is no directory ${dirname(file)}`);
-  try {
-    accessSync(exists ? file : dirname(file), constants.W_OK);
-  } catch (error) {
-    throw fail(reasonOf(error));
-  }
 }
 
 const SECONDS_PER: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3_600 };

@@ -1,10 +1,9 @@
 /** Saves a finished run as a link or a run file, as `--page`, `--out` and `--no-mask` ask. */
-import { createWriteStream, mkdtempSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { pipeline } from "node:stream/promises";
 import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
+import { checkReplaceable, hasContent, isDeviceOrPipe, RUN_FILE, writePrivate } from "./output-file.ts";
 import { linkOf, maskedRun, NotMaskable, runFilePieces, unmaskedRun } from "./report.ts";
 import { reasonOf } from "./text-file.ts";
 
@@ -31,7 +30,9 @@ export async function saveRun(
     if (link === null && page !== undefined) warn("the run is too long for a link");
     if (link !== null && out === undefined) return { runFile: null, link };
     const runFile = resolve(out ?? temporaryRunFile());
-    await pipeline(runFilePieces(run), createWriteStream(runFile, { mode: 0o600 }));
+    // The command may have written this file since the start.
+    checkReplaceable(runFile, "--out", RUN_FILE);
+    await writePrivate(runFile, runFilePieces(run));
     return { runFile, link };
   } catch (error) {
     const reason =
@@ -41,6 +42,12 @@ export async function saveRun(
   }
 }
 
+const outputBeside = (runFile: string): string => `${runFile.replace(/(?:\.lockstep)?\.json$/, "")}.output.txt`;
+
+/** Output can be any text, so only an earlier run file beside it shows that it is Lockstep's. Ask before `saveRun`. */
+export const hasRoomForOutput = (out: string): boolean =>
+  !isDeviceOrPipe(out) && (hasContent(out) || !hasContent(outputBeside(out)));
+
 /** Writes a command's output beside its run file, if there is one. Returns the path, or null. */
 export async function saveOutput(
   text: string,
@@ -48,8 +55,8 @@ export async function saveOutput(
   warn: (problem: string) => void,
 ): Promise<string | null> {
   try {
-    const path = `${(runFile ?? temporaryRunFile()).replace(/(?:\.lockstep)?\.json$/, "")}.output.txt`;
-    await writeFile(path, text, { mode: 0o600 });
+    const path = outputBeside(runFile ?? temporaryRunFile());
+    await writePrivate(path, [text]);
     return path;
   } catch (error) {
     warn(`the output was not saved: ${reasonOf(error)}`);

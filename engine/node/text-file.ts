@@ -34,7 +34,7 @@ export function readDecoded(path: string, flag: string): DecodedText {
 }
 
 /** A pipe or a device has no size to check first, and may never end. */
-function readStart(path: string, most: number): Buffer {
+export function readStart(path: string, most: number): Buffer {
   const [file, buffer] = [openSync(path, "r"), Buffer.allocUnsafe(most)];
   try {
     let length = 0;

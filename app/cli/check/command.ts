@@ -1,10 +1,10 @@
 /** `lockstep check FILE`. */
-import { resolve } from "node:path";
 import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
 import { SECOND } from "../../../engine/base/units.ts";
 import { Progress } from "../../../engine/node/explore/progress.ts";
 import { oneOf, readArguments } from "../../../engine/node/arguments.ts";
-import { checkWritable, secondsIn } from "../../../engine/node/flags.ts";
+import { secondsIn } from "../../../engine/node/flags.ts";
+import { checkWritable, RUN_FILE } from "../../../engine/node/output-file.ts";
 import { saveRun } from "../../../engine/node/save.ts";
 import { UsageError } from "../../../engine/node/usage.ts";
 import { diagnosisOf, MISTAKE_KINDS } from "../../../engine/verify/search/diagnosis.ts";
@@ -76,10 +76,7 @@ export async function checkCommand(args: readonly string[], assets: string): Pro
     const { json, out, mask = true, work, help, driver: driverFile, "fail-on": failOn = "mistakes" } = given;
     if (help) return (console.log(HELP), 0);
     if (file === undefined || operands.length > 1) throw new UsageError(`Name one file.\n\n${HELP}`);
-    if (out !== undefined) checkWritable(out, "--out");
-    if (out !== undefined && resolve(out) === resolve(file)) throw new UsageError("--out would overwrite the program.");
-    if (out !== undefined && driverFile !== undefined && resolve(out) === resolve(driverFile))
-      throw new UsageError("--out would overwrite the driver.");
+    if (out !== undefined) checkWritable(out, "--out", RUN_FILE);
     const failsOnCells = oneOf("--fail-on", failOn, ["mistakes", "violations"]) === "violations";
     const allowed = (given.allow ?? [])
       .flatMap((kinds) => kinds.split(","))

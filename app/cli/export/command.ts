@@ -1,12 +1,13 @@
 /** `lockstep export` and `npm run picture`. The build bundles this file, so the installed command needs only Node. */
 import { standalonePage } from "../../features/export/standalone-page.ts";
 import { lockstepLine } from "../../../engine/node/launcher.ts";
+import { checkReplaceable } from "../../../engine/node/output-file.ts";
 import { renderImage, type VideoEncoder } from "./image.ts";
 import { helpOf, parseRequest, type Request } from "./arguments.ts";
 import { missingLibrariesIn } from "../../../engine/index.ts";
 import { installRuntime } from "../runtime.ts";
 import { playerFilesOf, type ReadSite, writeKit } from "./kit.ts";
-import { writeOutput } from "./output.ts";
+import { OUTPUT_KINDS, writeOutput } from "./output.ts";
 import { bundleOf, readSource } from "./source.ts";
 
 export interface ExportHost {
@@ -46,6 +47,7 @@ function withRuntime(task: () => Promise<string>, { assets }: ExportHost): Promi
 /** @returns the text to print */
 async function carryOut(request: Request, host: ExportHost): Promise<string> {
   if (request.kind === "kit") return await writeKit(request, host.readSite);
+  checkReplaceable(request.out, "Exporting to", OUTPUT_KINDS[request.kind]);
   const content =
     request.kind === ".html"
       ? await standalonePage(

@@ -1,11 +1,12 @@
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { listFiles, remove } from "../../../scripts/lib/files.mjs";
 import { tempFolder } from "../../../scripts/test/temp.mjs";
 import { withZipRecord } from "../../shared/player/kit.ts";
 import { parseRequest } from "./arguments.ts";
+import { exportCommand } from "./command.ts";
 import { readRecord, updateFolder } from "./kit-folder.ts";
 import { likelyUrl } from "./kit-url.ts";
 import { readAnySource, readSource } from "./source.ts";
@@ -44,6 +45,15 @@ describe("the arguments", () => {
       `There is no flag ${flag}: the output is the last argument, as in: lockstep export`,
     );
   });
+});
+
+it.each(["html", "svg", "png", "gif"])("a run file named .%s is not overwritten by its export", async (extension) => {
+  const path = join(tempFolder(), `run.${extension}`);
+  writeFileSync(path, '{"lockstep":1}');
+  const errors = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => errors.mockRestore());
+  expect(await exportCommand([path, path], { command: "export", assets: "", readSite: vi.fn() })).toBe(2);
+  expect(errors).toHaveBeenCalledWith(expect.stringContaining("would overwrite a file that is not"));
 });
 
 describe("a source", () => {

@@ -1,5 +1,5 @@
 /** Writes a kit with only the stories and systems that its sources need, and prints the markup for each source. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { posterPaths } from "../../features/export/posters.ts";
 import { attributesOfLink } from "../../features/share/embed/opening.ts";
@@ -136,5 +136,8 @@ function freeName(
   if (kind === "link")
     for (let n = 1; !isUnused((name = `story-${n}.lockstep.json`)) || !isFree(digestAt(join(folder, name)));) n += 1;
   if (!isUnused(name)) throw new Error(`${given} and another source would both become ${name}. Rename one of them.`);
+  const path = join(folder, name);
+  if (kind === "file" && existsSync(path) && realpathSync(path) === realpathSync(given) && !isFree(digestAt(path)))
+    throw new Error(`${given} would be overwritten by its copy without secrets or solution. Move it out of ${folder}.`);
   return name;
 }

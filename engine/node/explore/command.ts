@@ -1,6 +1,7 @@
 /** `lockstep explore`: searches for a single fault that makes a command fail. */
 import { writeFile } from "node:fs/promises";
 import { limitHeapGrowth, write } from "../command.ts";
+import { checkReplaceable } from "../output-file.ts";
 import { SIGNALS } from "../signals.ts";
 import { reasonOf } from "../text-file.ts";
 import { UsageError } from "../usage.ts";
@@ -9,7 +10,7 @@ import { junitReport } from "./junit.ts";
 import { Progress } from "./progress.ts";
 import { EXIT } from "./results.ts";
 import { SearchSession } from "./session.ts";
-import { helpText, readExploreLine, type Settings, settingsOf } from "./settings.ts";
+import { helpText, JUNIT_FILE, readExploreLine, type Settings, settingsOf } from "./settings.ts";
 import { outputBlock, summaryLines } from "./text.ts";
 
 /** @returns the exit code */
@@ -54,9 +55,13 @@ async function explore(settings: Settings): Promise<number> {
 
   const { seconds, errorOutput } = session;
   if (junit !== undefined)
-    await writeFile(junit, junitReport(findings, seconds)).catch((error: unknown) => {
-      findings.error ??= `--junit ${junit}: ${reasonOf(error)}.`;
-    });
+    try {
+      // The command may have written this file since the start.
+      checkReplaceable(junit, "--junit", JUNIT_FILE);
+      await writeFile(junit, junitReport(findings, seconds));
+    } catch (error) {
+      findings.error ??= error instanceof UsageError ? error.message : `--junit ${junit}: ${reasonOf(error)}.`;
+    }
   const summary = findings.planned === 0 ? [] : summaryLines(findings, seconds);
   if (summary.length > 0) await write(stream, summary.map((line) => `lockstep: ${line}`).join("\n"));
   if (findings.error !== null)

@@ -3,7 +3,7 @@ import { performance } from "node:perf_hooks";
 import { stopObstacles } from "../client-signals.ts";
 import { lockstepLines } from "../launcher.ts";
 import { count } from "../log.ts";
-import { saveOutput, saveRun } from "../save.ts";
+import { hasRoomForOutput, saveOutput, saveRun } from "../save.ts";
 import { Secrets } from "../secrets.ts";
 import { evidenceOf, hasCompetition } from "./evidence/reader.ts";
 import {
@@ -249,8 +249,9 @@ export class SearchSession {
     const story = injection && storyOf(planned.kind, narrative, injection, record, message);
     const out = status === "failed" && this.findings.count("failed") === 0 ? flags.out : undefined;
     const warn = (problem: string): void => this.#warn(problem);
+    const isBeside = out === undefined || hasRoomForOutput(out);
     const saved = await saveRun({ ...record, story }, { ...flags, out, mask: flags.mask !== false }, warn);
-    const outputFile = await saveOutput(output.text, saved.runFile, warn);
+    const outputFile = await saveOutput(output.text, isBeside ? saved.runFile : null, warn);
     const own = [
       ...(flags.mask === false ? ["--no-mask"] : []),
       ...(exitCode === null ? ["--timeout", `${Math.ceil(limit)}s`] : []),

@@ -1,6 +1,8 @@
 /** Flags and help text of `lockstep explore`. The flags of the cluster and the run file are those of `lockstep etcd`. */
+import { resolve } from "node:path";
 import type { EtcdOptions } from "../../../bin/etcd.mjs";
-import { checkWritable, FLAGS as ETCD_FLAGS, optionsOf, readCommandLine, timeoutIn } from "../flags.ts";
+import { checkWritable, type FileKind, isDeviceOrPipe } from "../output-file.ts";
+import { FLAGS as ETCD_FLAGS, optionsOf, readCommandLine, timeoutIn } from "../flags.ts";
 import { lockstepLine } from "../launcher.ts";
 import { checkOptions, numberIn } from "../options.ts";
 import { UsageError } from "../usage.ts";
@@ -92,6 +94,12 @@ export function readExploreLine(args: readonly string[]) {
   return readCommandLine<typeof FLAGS>(args, FLAGS);
 }
 
+/** The report of the user's own test runner is not Lockstep's to replace. */
+export const JUNIT_FILE: FileKind = {
+  name: "a JUnit report of lockstep explore",
+  start: /^<\?xml[^]*<testsuite name="lockstep explore"/,
+};
+
 export function settingsOf({ flags, command }: ExploreLine): Settings {
   for (const name of ["seed", "members", "release", "ports", "allow-host", ...LIMIT_FLAGS] as const)
     checkClusterFlag(name, flags);
@@ -100,7 +108,10 @@ export function settingsOf({ flags, command }: ExploreLine): Settings {
   const jobs = flags.jobs === undefined ? 1 : countIn("--jobs", flags.jobs, JOBS_MAX);
   if (jobs > 1 && ports.some((port) => port !== 0))
     throw new UsageError(`--jobs ${jobs}: concurrent runs cannot share --ports ${flags.ports}.`);
-  if (flags.junit !== undefined) checkWritable(flags.junit, "--junit");
+  const { junit, out } = flags;
+  if (junit !== undefined) checkWritable(junit, "--junit", JUNIT_FILE);
+  if (junit !== undefined && out !== undefined && resolve(junit) === resolve(out) && !isDeviceOrPipe(out))
+    throw new UsageError(`--junit and --out both name ${out}. Give each its own file.`);
   const limits = {
     maxRuns: flags["max-runs"] === undefined ? Infinity : countIn("--max-runs", flags["max-runs"], Infinity),
     confirmations: flags.confirm === undefined ? 1 : countIn("--confirm", flags.confirm, CONFIRMATIONS_MAX),
