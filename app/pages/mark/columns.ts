@@ -1,6 +1,6 @@
 /** Finds the columns that say who a row's student is, by their headings or else by their contents. */
 import { hasLink } from "./find-links.ts";
-import { type Cells, type ColumnKind, kindsOf } from "./headings.ts";
+import { type Cells, type ColumnKind, kindsOf, ownerOf } from "./headings.ts";
 
 export interface StudentColumns {
   /** The parts of the name. */
@@ -38,8 +38,9 @@ export function studentColumns(header: Cells | undefined, rows: readonly Cells[]
   const unknown = headed(undefined);
   const headedIds = [...headed("id"), ...headed("account")];
   const ids = headedIds.length > 0 ? headedIds : unknown.filter(mostly(isId));
-  const found = { names: headed("name"), ids, classes: headed("class") };
-  if (found.names.length > 0 || headedIds.length > 0) return found;
+  const filled = headed("name").filter((column) => rows.some((cells) => cells[column]));
+  const found = { names: ofOnePerson(filled, header ?? []), ids, classes: headed("class") };
+  if (headed("name").length > 0 || headedIds.length > 0) return found;
 
   // A short comment can look like a name. It usually follows the link, and an id is then the safer choice.
   const firstLink = linked[0]?.findIndex(hasLink) ?? 0;
@@ -48,6 +49,13 @@ export function studentColumns(header: Cells | undefined, rows: readonly Cells[]
   if (first === undefined) return { ...found, names: ids.length > 0 ? [] : unknown.filter(mostly(isText)).slice(0, 1) };
   const isSplit = second === first + 1 && mostly(isOneWord)(first);
   return { ...found, names: isSplit ? [first, second] : [first] };
+}
+
+/** Columns are joined only if they are parts of one person's name. Plain headings come before any other. */
+function ofOnePerson(columns: readonly number[], header: Cells): number[] {
+  const owners = columns.map((column) => ownerOf(header[column] ?? ""));
+  const student = owners.includes("") ? "" : owners[0];
+  return columns.filter((_, i) => owners[i] === student);
 }
 
 function valuesIn(cells: Cells, columns: readonly number[]): string[] {

@@ -19,12 +19,30 @@ const KINDS: readonly (readonly [ColumnKind, RegExp])[] = [
   ["other", /file|course|challenge|assignment|submission|response|name of (?!.*student)/i],
   ["class", /class|group|team|section|班级|小组/i],
   [
+    "other",
+    /^(?=.*(?:name|nom)).*\b(?:tutor|teacher|instructor|lecturer|supervisor|mentor|marker|partner|parent|ta)(?:s|name)?\b/i,
+  ],
+  ["other", /(?:导师|教师|老师|助教|家长)的?(?:姓名|名字)/],
+  [
     "name",
     /names?(?![a-z])|\b(?:nom|nombre|nome|apellidos?)\b|^(?:student|participant|first|last|学生|姓|名)$|who are you|姓名|名字/i,
   ],
   ["id", /(?:\b|_|student)id\b|identifi|(?:student|roll|candidate).?(?:n[or]\b|number|#)|matri[ck]|学号|学籍号|工号/i],
 ];
 const TIME_HEADING = /^timestamp|提交时间/i;
+
+/** The words of a heading that say only that this is the student's name, or which part of it. */
+const NAME_WORDS =
+  /(?:student|participant|full|first|last|given|family|middle|sur|fore|vor|nach|familien|names?){1,3}|prénoms?|nom(?:bres?|e)?|apellidos?|completo?|famille|sobrenome|cognome|what|who|is|are|your?|please|enter|of|de|the|and|s/
+    .source;
+const NOT_AN_OWNER = new RegExp(String.raw`(?<!\p{L})(?:${NAME_WORDS})(?!\p{L})|学生|[你您]的|姓|名字?|\P{L}`, "gu");
+/** As in "Last name (as in your passport)". */
+const AFTER_PART = /(?<=(?:first|last|given|family|sur) ?name) ?\(.*/;
+
+/** What a name's heading says besides, such as "coach" for "Coach's first name". It is empty for a plain heading. */
+export function ownerOf(heading: string): string {
+  return heading.toLowerCase().replace(AFTER_PART, "").replaceAll(NOT_AN_OWNER, "");
+}
 
 function kindOf(heading: string): ColumnKind | undefined {
   return KINDS.find(([, pattern]) => pattern.test(heading))?.[0];

@@ -73,6 +73,21 @@ it.each([
   expect(pairsOf(readList(`${header}\n${row.replace(/@(?!b)/, A)}`))).toEqual([{ name, link: A }]);
 });
 
+it.each([
+  ["Name,Tutor name", "Ann Lee,Dr Wu"],
+  ["Coach's name,Student name", "Dr Wu,Ann Lee"],
+  ["Name (buddy),Nickname,Full name", "Bo,Annie,Ann Lee"],
+  ["Coach first name,Coach last name,First name,Surname", "Dr,Wu,Ann,Lee"],
+  ["Teacher name,Pupil first name,Pupil last name,Coach name", "Dr Wu,Ann,Lee,Bo"],
+  ["First name,Last name (as in your passport),School name", "Ann,Lee,Hill"],
+  ["Name,Name as in the register", ",Ann Lee"],
+  ["Prénom,Nom de famille,Nom du tuteur", "Ann,Lee,Wu"],
+  ["Vorname,Nachname,Betreuername", "Ann,Lee,Wu"],
+  ["组长姓名,姓名,导师姓名", "Bo,Ann Lee,Wu"],
+])("takes only the student's name from %s", (header, row) => {
+  expect(pairsOf(readList(`${header},Link\n${row},${A}`))).toEqual([{ name: "Ann Lee", link: A }]);
+});
+
 it.each(["\n", " ", ", ", ""])("reads bare links with %j between them", (between) => {
   expect(pairsOf(readList(wrapped(A) + between + wrapped(B)))).toEqual(both("", ""));
 });
