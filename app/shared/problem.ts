@@ -7,7 +7,11 @@ import type { JsonError, Micros, SkippedCommand, SkippedFault, StepKind } from "
 export type LinkProblem =
   | { readonly why: "not-a-link" }
   /** `bytes` applies to both the compressed and the decompressed size. */
-  | { readonly why: "too-large"; readonly of: "bytes" | "commands" | "events" | "seconds"; readonly limit: number }
+  | {
+      readonly why: "too-large";
+      readonly of: "bytes" | "characters" | "commands" | "events" | "seconds";
+      readonly limit: number;
+    }
   | { readonly why: "cut" }
   /** It cannot be decompressed or decoded, or is not JSON. */
   | {
@@ -22,6 +26,8 @@ export type LinkProblem =
       readonly path: string;
       readonly limit?: number;
       readonly expected?: string;
+      /** The value is nested deeper than this. */
+      readonly depthMax?: number;
       readonly isEmpty?: true;
     }
   /** It is from a later release. With `path`, a name there is unknown, which may also be a typing mistake. */

@@ -18,8 +18,10 @@ const EN = {
   expected: "Expected: {}.",
   empty: "It must not be empty.",
   limit: "The limit is {}.",
+  nesting: "It is nested more than {} levels deep.",
   syntax: "The {source} is not valid JSON: {}",
   bytes: "{} bytes",
+  characters: "{} characters",
   commands: "{} commands",
   events: "{} events",
   seconds: "{} seconds of virtual time",
@@ -40,8 +42,10 @@ const ZH: typeof EN = {
   expected: "应为：{}。",
   empty: "它不能为空。",
   limit: "上限是 {}。",
+  nesting: "它的嵌套超过了 {} 层。",
   syntax: "{source}不是有效的 JSON：{}",
   bytes: "{} 字节",
+  characters: "{} 个字符",
   commands: "{} 条命令",
   events: "{} 个事件",
   seconds: "{} 秒虚拟时间",
@@ -61,7 +65,8 @@ export function describeFileProblem(lang: Lang, problem: LinkProblem, source: "f
     case "too-large":
       return say("too-large", describeLimit(lang, problem));
     case "not-valid": {
-      const { path, limit, expected, isEmpty } = problem;
+      const { path, limit, expected, isEmpty, depthMax } = problem;
+      if (depthMax !== undefined) return `${say("not-valid", path)} ${say("nesting", depthMax)}`;
       const more = limit !== undefined ? say("limit", limit) : expected && say("expected", expected);
       return [say("not-valid", path), isEmpty ? say("empty") : more].filter(Boolean).join(" ");
     }

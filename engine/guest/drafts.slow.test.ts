@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { pastedModule } from "../harness/own-locks/samples.ts";
 import { confirmed, guessesIn, joinSource, splitSource } from "../labs/own/driver.ts";
-import type { Untested } from "../labs/own/source.ts";
+import { SOURCE_MAX, type Untested } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { lockFunctionsIn, ownLab, type OwnOptions } from "../verify/search/own/lab.ts";
@@ -194,4 +194,12 @@ it.each([
 ])("gives each function a verdict of its own in a module with %s", (_, module, expected) => {
   const verdicts = lockFunctionsIn(ALL_SYSTEMS, module).map((only) => [only.place, verdictOf(module, { only })]);
   expect(Object.fromEntries(verdicts)).toEqual(expected);
+});
+
+it("a module that is too long only with its driver is told just that", () => {
+  const padded = (room: number): string => `${PAIR}//`.padEnd(SOURCE_MAX - room, "x");
+  const tooLong = /^\? A program may have 32768 characters, including its driver, [^?]+$/;
+  expect(verdictOf(padded(0))).toMatch(tooLong);
+  expect(verdictOf(joinSource({ module: padded(0), driver: driverOf(PAIR) }))).toMatch(tooLong);
+  for (const room of [400, 600, 800, 1_000]) expect(verdictOf(padded(room)).replace(tooLong, "")).toBe("");
 });

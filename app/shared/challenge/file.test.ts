@@ -94,6 +94,14 @@ it.each([
     expect(result.ok || describeFileProblem("en", result.problem)).toMatch(message);
 });
 
+it.each([
+  [JSON.parse("[".repeat(17) + "]".repeat(17)), "at lesson. It is nested more than 16 levels deep."],
+  ["锁".repeat(60_000), "the limit is 60,000 characters."],
+])("a refusal says what the limit counts (%#)", (lesson, message) => {
+  const result = parseChallenge({ ...CHALLENGE_FILES.get("leaderless"), lesson });
+  expect(result.ok || describeFileProblem("en", result.problem)).toContain(message);
+});
+
 it.each([...CHALLENGE_FILES])("%s fits in a link", async (_, file) => {
   const link = await encodeChallenge({ source: file }, [0]);
   const url = `https://example.org/#${link.ok && link.value}`;

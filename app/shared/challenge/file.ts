@@ -5,14 +5,15 @@ import * as v from "valibot";
 import type { Challenge, Move, Repair } from "../../../engine/challenge.ts";
 import { decodeText, integer } from "../../../engine/index.ts";
 import { bytesOf } from "../link/bytes-of.ts";
-import { type LinkResult, packLink, refuse, tooLarge, unpackLink } from "../link/link.ts";
+import { type LinkResult, packLink, refuse, unpackLink } from "../link/link.ts";
 import { parseFile } from "../link/run-file.ts";
 import { MovesSchema, readBreak } from "./break-file.ts";
 import { CHALLENGE_FORM, FieldError, read } from "./fields.ts";
 import { readFix, readRepair } from "./fix-file.ts";
 
 /** A challenge must fit in a link, together with an answer. */
-const BYTES_MAX = 60_000;
+const CHARACTERS_MAX = 60_000;
+const TOO_LONG = { why: "too-large", of: "characters", limit: CHARACTERS_MAX } as const;
 /** Merging and comparing are recursive. */
 const DEPTH_MAX = 16;
 
@@ -48,14 +49,14 @@ export function parseChallenge(given: unknown): LinkResult<Challenge> {
   const { challenge: form, ...fields } = Object(given) as Record<string, unknown>;
   if (typeof form === "number" && form > CHALLENGE_FORM) return refuse({ why: "newer" });
   const deep = Object.keys(fields).find((name) => isDeeper(fields[name], DEPTH_MAX));
-  if (deep !== undefined) return refuse({ why: "not-valid", path: deep.slice(0, 80), limit: DEPTH_MAX });
-  if (JSON.stringify(fields).length > BYTES_MAX) return tooLarge(BYTES_MAX);
+  if (deep !== undefined) return refuse({ why: "not-valid", path: deep.slice(0, 80), depthMax: DEPTH_MAX });
+  if (JSON.stringify(fields).length > CHARACTERS_MAX) return refuse(TOO_LONG);
   return attempt(() => (read(Head, given).kind === "break" ? readBreak(given) : readFix(given)));
 }
 
 export async function readChallengeFile(file: Blob): Promise<LinkResult<NamedChallenge>> {
   // Indentation and UTF-16 make a file larger than its JSON.
-  if (file.size > 10 * BYTES_MAX) return tooLarge(BYTES_MAX);
+  if (file.size > 10 * CHARACTERS_MAX) return refuse(TOO_LONG);
   const json = parseFile(decodeText(await bytesOf(file)));
   return json.ok ? named(json.value) : json;
 }

@@ -22,6 +22,8 @@ export interface Drafted {
   /** It is sealed. */
   readonly driver: string;
   readonly invented: Draft["invented"];
+  /** The length of the module with its longest trial driver. A trial above the limit showed nothing. */
+  readonly trialLength: number;
   /** The same driver with each invented number doubled. */
   doubled(): string;
   /** Empty unless the module has several functions that each need a driver. */
@@ -127,6 +129,7 @@ export function draftFor(
   return {
     driver: sealed(body),
     invented,
+    trialLength: Math.max(...Array.from(drafts.values(), (one) => joinSource({ module, driver: one.body }).length)),
     doubled: () => draft({ ...hints, isDoubled: true }).body,
     lockFunctions: () => lockFunctionsOf(drafter, trials, observed),
   };

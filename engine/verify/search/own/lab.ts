@@ -36,12 +36,22 @@ const RENEWAL_TTLS = 4;
 
 /** A module without a driver gets a draft, which becomes part of the lab's source. */
 export function ownLab(registry: SystemRegistry, text: string, options: OwnOptions = {}): OwnLab {
+  if (text.length > SOURCE_MAX && splitSource(text).driver !== undefined) return tooLongWithDriver(text.length);
   if (!isModule(text) || text.length > SOURCE_MAX)
     return doubtedLab(registry, text, options, () => draftFor(registry, splitSource(text).module, options.imported));
   const drafted = draftFor(registry, text, options.imported, options.only);
   if ("untested" in drafted) return drafted;
-  return doubtedLab(registry, joinSource({ module: text, driver: drafted.driver }), options, () => drafted);
+  const whole = joinSource({ module: text, driver: drafted.driver });
+  const own = doubtedLab(registry, whole, options, () => drafted);
+  const length = Math.max(whole.length, drafted.trialLength);
+  // The driver's open questions then come from trials that could not run.
+  return "untested" in own && length > SOURCE_MAX ? tooLongWithDriver(length) : own;
 }
+
+const tooLongWithDriver = (length: number): Untested => ({
+  untested: `A program may have ${SOURCE_MAX} characters, including its driver, and this module has ${length} with its driver. Remove the code that the lock does not use.`,
+  line: 0,
+});
 
 /** Empty unless the text is a module with several functions that each need a driver. */
 export function lockFunctionsIn(registry: SystemRegistry, text: string, { imported }: OwnOptions = {}): LockFunction[] {
