@@ -169,7 +169,8 @@ class Program {
         this.hide(at - name.length, name.length, '"');
       else if (name === "require" || name === "import") return;
       // In `url.password`, the rest of `url` is no secret.
-      else if (name !== undefined && before !== "." && !/^\??\.(?!trim)/.test(this.#text.slice(at, at + 6))) this.#follow(name);
+      else if (name !== undefined && before !== "." && !/^\??\.(?!trim)/.test(this.#text.slice(at, at + 6)))
+        this.#follow(name);
       depth += /[([]/.test(sign) ? 1 : /[)\]]/.test(sign) ? -1 : 0;
       before = quote === undefined ? (name ?? sign) : '"';
     }
