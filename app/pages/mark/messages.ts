@@ -113,7 +113,7 @@ export const MARK_MESSAGES = defineMessages({
       Big5: "繁体中文",
       "Shift-JIS": "日文",
       "EUC-KR": "韩文",
-      Macintosh: "Mac Roman",
+      Macintosh: "Mac 西欧",
       "Windows-1253": "希腊文",
       "Windows-1254": "土耳其文",
       "Windows-1255": "希伯来文",
