@@ -111,7 +111,7 @@ test("a built-in story is a starting point, and its file opens again or names it
   await page.goto("/?sandbox=raft");
   await button(page, "Share").click();
   await openFile(page, path);
-  await expect(page.getByRole("alert")).toHaveText(
+  await expect(page.getByRole("dialog").getByRole("alert")).toHaveText(
     "The file has an invalid value at story.captions.0.at. Expected: number.",
   );
   writeFileSync(path, text.replace("Who takes over?", "Wer übernimmt?"));

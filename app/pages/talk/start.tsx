@@ -6,6 +6,7 @@ import { setLang } from "../../i18n/store.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
+import { onDroppedFile } from "../../shared/ui/dropped-files.ts";
 import { asTheme, currentTheme, setTheme } from "../../shared/ui/theme.ts";
 import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { parseParams, setFragmentParam } from "../../shared/url/location.ts";
@@ -50,6 +51,8 @@ export async function startTalk(
   html.dataset["view"] = "talk";
   addEventListener("keydown", (event) => talk.press(event));
   addEventListener("click", (event) => talk.click(event));
+  // A browser would show a dropped file in place of the talk.
+  onDroppedFile(() => undefined);
   renderRoot(root, <AudienceView talk={talk} minutes={Number(given.get("minutes"))} />);
 }
 
