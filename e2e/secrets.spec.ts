@@ -82,6 +82,9 @@ test("the console's password is masked in all that Share, Why and the caption ed
   expect(having("masked-1", edited)).toEqual(Object.keys(edited));
   await page.getByRole("checkbox", { name: "Mask secrets" }).click();
   await expect.poll(async () => jsonIn((await field.inputValue()) || link)).toContain(PASSWORD);
+  // The URL has the masked run, which leads to the same draft.
+  await page.reload();
+  await expect(page.getByRole("slider", { name: "Caption 1" })).toBeVisible();
 
   await page.goto(link);
   await expectLoadedHash(page, hashIn(link));

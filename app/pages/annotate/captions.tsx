@@ -1,6 +1,6 @@
 /** The list of captions, with the fields of the selected one, and the suggestions. */
-import { useEffect, useRef } from "react";
-import { ANNOTATION_LIMITS, type CaptionView, highlightsOf, type TimedAnnotation } from "../../../engine/annotate.ts";
+import { type ReactNode, useEffect, useRef } from "react";
+import { ANNOTATION_LIMITS, type CaptionView, highlightsOf } from "../../../engine/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -8,15 +8,16 @@ import { Select } from "../../shared/ui/select.tsx";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { changeOfView, shownView, viewsOf } from "./caption-view.ts";
 import css from "./captions.module.css";
-import { captionAt, type DraftCaption, withoutCaption } from "./draft.ts";
+import { captionAt, type DraftCaption, withoutCaption, withTyped } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { GrowingText, TimeField } from "./fields.tsx";
 import { useEditorStrings } from "./messages.ts";
 import { useFirstDraft, useSuggestions, useTimeText } from "./suggestions.ts";
 
-export function Captions({ related }: { readonly related: TimedAnnotation | undefined }) {
+/** @param children the state of the saved draft */
+export function Captions({ children }: { readonly children: ReactNode }) {
   const [messages, editor, timeText] = [useEditorStrings(), useEditor(), useTimeText()];
-  const { draft, past, future, selected, isSaved } = useEditorState((state) => state);
+  const { draft, past, future, selected } = useEditorState((state) => state);
   const firstDraft = useFirstDraft();
   const { poster } = useReplayPlayback().story.script;
   const isEmpty = draft.captions.length === 0;
@@ -42,19 +43,12 @@ export function Captions({ related }: { readonly related: TimedAnnotation | unde
           {messages.redo}
         </button>
       </div>
-      <p className={css["saved"]} role="status" data-failed={isSaved === false ? "" : undefined}>
-        {isSaved === null ? null : isSaved ? messages.saved : messages.notSaved}
-      </p>
+      {children}
       <div className={css["list"]}>
         {isEmpty ? <p>{messages.none}</p> : null}
         {isEmpty && firstDraft.length > 0 ? (
           <Button look="solid" onClick={() => editor.addFirstDraft(firstDraft)}>
             {messages.firstDraft(firstDraft.length)}
-          </Button>
-        ) : null}
-        {isEmpty && related !== undefined ? (
-          <Button onClick={() => editor.replace({ ...related, end: Math.max(related.end, draft.end) })}>
-            {messages.restore(related.captions?.length ?? 0)}
           </Button>
         ) : null}
         <ol>
@@ -102,7 +96,9 @@ function CaptionFields({ caption, n, isPoster }: FieldsProps) {
     label: messages[name],
     limit: ANNOTATION_LIMITS[name],
     value: caption[name] ?? "",
-    onChange: (value: string) => editor.change(id, { [name]: value }),
+    typed: caption.typed?.[name],
+    onChange: (value: string, typed?: string) =>
+      editor.change(id, { [name]: value, typed: withTyped(caption.typed, name, typed) }),
   });
   const nameOf = (part: string): string =>
     messages.parts[part] ??
@@ -132,7 +128,8 @@ function CaptionFields({ caption, n, isPoster }: FieldsProps) {
             value={caption.at}
             range={[draft.start, draft.end]}
             problemWith={(at) => (captionAt(withoutCaption(draft, id), at) ? messages.occupied : null)}
-            onChange={(at) => editor.change(id, { at })}
+            typed={caption.typed?.["at"]}
+            onChange={(at, typed) => editor.change(id, { at, typed: withTyped(caption.typed, "at", typed) })}
           />
           <Select
             label={messages.highlight}

@@ -24,7 +24,14 @@ async function open(run: Partial<StorySource> = {}, compute = computeInPage) {
   const bundle = await bundleOfRun({ spec, commands: [], at: SECOND, ...run }, computeInPage);
   if (!bundle.ok) throw new Error(bundle.problem.why);
   const createPlayback = (shown: typeof bundle.value) => new ReplayPlayer(shown, computeInPage, { autoplay: false });
-  return new Editor(bundle.value, { compute, createPlayback, save: () => true, latest: 600 });
+  return new Editor(bundle.value, {
+    compute,
+    createPlayback,
+    save: () => true,
+    setAside: () => undefined,
+    onPublish: () => undefined,
+    latest: 600,
+  });
 }
 
 const TWO_CAPTIONS = {

@@ -16,10 +16,13 @@ import { messageOf } from "../../playback/engine/engine.ts";
 import { wholeRecording } from "../../playback/own-story.ts";
 import type { Compute, StoryBundle } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
-import { annotationOf, captionAt, type Draft, draftOf, withCaption } from "./draft.ts";
+import type { DraftText } from "../../shared/link/saved-drafts.ts";
+import { annotationOf, captionAt, type Draft, type DraftCaption, draftOf, textOf, withCaption } from "./draft.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
 
 const UNDO_MAX = 200;
+
+type StoryRecording = RunRecording & { readonly view: object; readonly story: TimedAnnotation };
 
 export interface EditorState {
   readonly draft: Draft;
@@ -31,6 +34,8 @@ export interface EditorState {
   readonly playback: ReplayPlayback;
   /** Null until the draft has been changed or restored. */
   readonly isSaved: boolean | null;
+  /** The draft was read from storage, and has not been edited here since. */
+  readonly isRestored: boolean;
   readonly failure: string | null;
 }
 
@@ -38,7 +43,11 @@ export interface EditorOptions {
   readonly compute: Compute;
   readonly createPlayback: (bundle: StoryBundle) => ReplayPlayback;
   /** @returns whether the draft was stored */
-  readonly save: (story: TimedAnnotation) => boolean;
+  readonly save: (text: DraftText) => boolean;
+  /** Makes the next save keep the stored text as a draft of its own. */
+  readonly setAside: () => void;
+  /** Receives each version of the story that may leave the editor. */
+  readonly onPublish: (run: StoryRecording) => void;
   /** How far the run may be simulated, in seconds on the story's clock. */
   readonly latest: number;
 }
@@ -53,6 +62,8 @@ export class Editor {
   /** Consecutive edits of the same kind, such as typing in one field, are one undo step. */
   #lastEdit: string | undefined;
   #nextId: number;
+  /** Undoing one of these drafts would discard the work of another visit or tab. */
+  readonly #loaded = new WeakSet<Draft>();
 
   /** @param bundle a user's own story */
   constructor(bundle: StoryBundle, options: EditorOptions) {
@@ -69,6 +80,7 @@ export class Editor {
       selected,
       playback,
       isSaved: null,
+      isRestored: false,
       failure: null,
     }));
   }
@@ -79,11 +91,13 @@ export class Editor {
 
   /** @param kind set it to merge this edit with the previous one of the same kind */
   edit(draft: Draft, kind?: string): void {
-    const { draft: before, past } = this.state;
-    if (draft === before) return;
-    const isMerged = kind !== undefined && kind === this.#lastEdit;
-    this.#lastEdit = kind;
-    this.#show({ draft, past: isMerged ? past : [...past, before].slice(-UNDO_MAX), future: [] });
+    if (draft === this.state.draft) return;
+    this.#push(draft, kind);
+    this.save();
+  }
+
+  save(): void {
+    this.store.setState({ isSaved: this.#options.save(textOf(this.state.draft)), isRestored: false });
   }
 
   /** Ends a drag or a visit to a field, so that the next edit is a new undo step. */
@@ -91,13 +105,26 @@ export class Editor {
     this.#lastEdit = undefined;
   }
 
-  replace(story: TimedAnnotation): void {
-    this.#nextId = Math.max(this.#nextId, story.captions?.length ?? 0);
-    this.edit(draftOf(story));
+  replace(text: DraftText): void {
+    this.edit(this.#draftOf(text));
+  }
+
+  /** Shows a saved draft. Saving it again could overwrite what another tab has written meanwhile. */
+  load(text: DraftText): void {
+    this.#push(this.#draftOf(text), "load");
+    this.#loaded.add(this.state.draft);
+    this.store.setState({ isSaved: true, isRestored: true });
+  }
+
+  /** Goes back to the text that the story came with, after its draft has been deleted. */
+  discard(): void {
+    this.#push(this.#draftOf(present(this.#first.own, "a user's own story").story));
+    this.store.setState({ isSaved: null, isRestored: false });
   }
 
   undo(): void {
     const { draft, past, future } = this.state;
+    if (this.#loaded.has(draft)) this.#options.setAside();
     this.#restore(past.at(-1), past.slice(0, -1), [draft, ...future]);
   }
 
@@ -123,7 +150,7 @@ export class Editor {
     if (draft.captions[0] !== undefined) this.select(draft.captions[0].id);
   }
 
-  change(id: number, fields: Partial<Caption>): void {
+  change(id: number, fields: Partial<DraftCaption>): void {
     const { draft } = this.state;
     const caption = draft.captions.find((one) => one.id === id);
     if (caption === undefined) return;
@@ -147,7 +174,7 @@ export class Editor {
   }
 
   /** The run with the draft's captions, for a link or a file. */
-  async recording(): Promise<RunRecording & { readonly view: object; readonly story: TimedAnnotation }> {
+  async recording(): Promise<StoryRecording> {
     const [{ draft }, replay] = [this.state, await this.#replay.result];
     if (this.#recording?.replay !== replay)
       this.#recording = { replay, result: wholeRecording(this.#bundleOf(draft, replay), this.#options.compute) };
@@ -155,17 +182,37 @@ export class Editor {
     return { ...(await this.#recording.result), view, story: withValidLabels(annotationOf(draft), replay) };
   }
 
+  /** The recording, for a link or a file that is to lead back to this draft. */
+  async publish(): Promise<StoryRecording> {
+    const run = await this.recording();
+    this.#options.onPublish(run);
+    return run;
+  }
+
+  #draftOf(text: DraftText): Draft {
+    this.#nextId = Math.max(this.#nextId, text.captions?.length ?? 0);
+    return draftOf(text);
+  }
+
+  #push(draft: Draft, kind?: string): void {
+    const { draft: before, past } = this.state;
+    const isMerged = kind !== undefined && kind === this.#lastEdit;
+    this.#lastEdit = kind;
+    this.#show({ draft, past: isMerged ? past : [...past, before].slice(-UNDO_MAX), future: [] });
+  }
+
   #restore(draft: Draft | undefined, past: readonly Draft[], future: readonly Draft[]): void {
     if (draft === undefined) return;
     const changed = draft.captions.find((caption) => !this.state.draft.captions.includes(caption));
     this.endEdit();
     this.#show({ draft, past, future });
+    this.save();
     if (changed !== undefined) this.select(changed.id);
   }
 
   #show(next: Pick<EditorState, "draft" | "past" | "future">): void {
     const { draft } = next;
-    this.store.setState({ ...next, isSaved: this.#options.save(annotationOf(draft)), failure: null });
+    this.store.setState({ ...next, failure: null });
     if (spanOf(this.#first, draft) !== this.#replay.span) void this.#record(draft);
     else if (!(this.#replay.result instanceof Promise)) this.#play(this.#replay.result);
   }

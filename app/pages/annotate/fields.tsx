@@ -12,7 +12,9 @@ interface TextProps {
   readonly label: string;
   readonly value: string;
   readonly limit: number;
-  readonly onChange: (value: string) => void;
+  /** The whole text, if it is over the limit. */
+  readonly typed: string | undefined;
+  readonly onChange: (value: string, typed?: string) => void;
   readonly placeholder?: string;
   readonly className?: string | undefined;
   /** Hides the label visually. */
@@ -21,25 +23,42 @@ interface TextProps {
 }
 
 /** One paragraph of plain text, in a field that grows with it. */
-export function GrowingText({ label, value, limit, onChange, placeholder, className, bare = false, ref }: TextProps) {
+export function GrowingText({
+  label,
+  value,
+  typed,
+  limit,
+  onChange,
+  placeholder,
+  className,
+  bare = false,
+  ref,
+}: TextProps) {
   const [messages, editor, id] = [useEditorStrings(), useEditor(), useId()];
-  const left = limit - value.length;
+  const text = typed ?? value;
+  const left = limit - text.length;
+  const change = (next: string): void =>
+    // The cut must not split a surrogate pair.
+    next.length > limit ? onChange(next.slice(0, limit).replace(/\p{Surrogate}$/u, ""), next) : onChange(next);
   return (
     <div className={classes(css["field"], className)}>
       <label htmlFor={id} className={bare ? "sr-only" : undefined}>
         {label}
       </label>
-      <div className={css["growing"]} data-text={value || placeholder}>
+      <div className={css["growing"]} data-text={text || placeholder}>
         <textarea
-          {...{ id, ref, value, placeholder }}
+          {...{ id, ref, placeholder }}
+          value={text}
           rows={1}
-          maxLength={limit}
+          aria-invalid={left < 0}
           onBlur={() => editor.endEdit()}
           onKeyDown={(event) => event.key === "Enter" && !event.nativeEvent.isComposing && event.preventDefault()}
-          onChange={({ target }) => onChange(target.value.replaceAll("\n", " "))}
+          onChange={({ target }) => change(target.value.replaceAll("\n", " "))}
         />
       </div>
-      <small role="status">{left < NEARLY_FULL * limit ? messages.left(left) : null}</small>
+      <small role="status">
+        {left < 0 ? messages.tooLong(-left) : left < NEARLY_FULL * limit ? messages.left(left) : null}
+      </small>
     </div>
   );
 }
@@ -50,36 +69,34 @@ interface TimeProps {
   readonly value: number;
   readonly range: readonly [min: number, max: number];
   readonly problemWith?: (seconds: number) => string | null;
-  readonly onChange: (seconds: number) => void;
+  /** The text that was refused, if any. */
+  readonly typed: string | undefined;
+  readonly onChange: (seconds: number, typed?: string) => void;
 }
 
 /** Takes effect on Enter or on leaving the field, because the digits of a time are often invalid until the last one. */
-export function TimeField({ label, value, range: [min, max], problemWith, onChange }: TimeProps) {
+export function TimeField({ label, value, typed, range: [min, max], problemWith, onChange }: TimeProps) {
   const messages = useEditorStrings();
-  const [typed, setTyped] = useState<{
-    readonly text: string;
-    readonly over: number;
-    readonly problem?: string;
-  } | null>(null);
+  const [typing, setTyping] = useState<{ readonly text: string; readonly over: number } | null>(null);
   // A drag or Undo replaces whatever was typed.
-  const pending = typed?.over === value ? typed : null;
-  const commit = (): void => {
-    if (pending === null) return;
-    const seconds = pending.text.trim() === "" ? Number.NaN : Number(pending.text.replace(",", "."));
-    const isInRange = min <= seconds && seconds <= max;
-    const problem = isInRange
-      ? problemWith?.(seconds)
+  const text = typing?.over === value ? typing.text : typed;
+  const seconds = text?.trim() ? Number(text.replace(",", ".")) : Number.NaN;
+  const problem =
+    min <= seconds && seconds <= max
+      ? (problemWith?.(seconds) ?? null)
       : messages.outOfRange(Math.ceil(min * 1_000) / 1_000, Math.floor(max * 1_000) / 1_000);
-    setTyped(problem ? { ...pending, problem } : null);
-    if (!problem && seconds !== value) onChange(seconds);
+  const commit = (): void => {
+    setTyping(null);
+    if (problem === null && (seconds !== value || typed !== undefined)) onChange(seconds);
+    else if (problem !== null && text !== typed) onChange(value, text);
   };
   return (
     <TextField
       label={label}
       inputMode="decimal"
-      value={pending?.text ?? Number(value.toFixed(3))}
-      problem={pending?.problem ?? null}
-      onChange={(text) => setTyped({ text, over: value })}
+      value={text ?? Number(value.toFixed(3))}
+      problem={text !== undefined && text === typed ? problem : null}
+      onChange={(next) => setTyping({ text: next, over: value })}
       onBlur={commit}
       onKeyDown={({ key }) => key === "Enter" && commit()}
     />

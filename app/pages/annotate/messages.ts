@@ -9,8 +9,6 @@ const EN = {
   outOfRange: (min: number, max: number) => `Enter a time from ${min} to ${max}.`,
   occupied: "Another caption is already at that time.",
   captions: "Your captions",
-  saved: "Draft saved in this browser",
-  notSaved: "This browser cannot save the draft. Copy the link or save the file.",
   undo: "Undo",
   redo: "Redo",
   none: "Start with a first draft, pick a suggestion, or add a caption at the playhead.",
@@ -20,7 +18,6 @@ const EN = {
   makePoster: "Use as poster",
   isPoster: "This is the poster",
   aboutPoster: "The still image that readers see before they press Play",
-  restore: (count: number) => `Use the ${count === 1 ? "caption" : `${count} captions`} of your last draft`,
   untitled: "Untitled caption",
   caption: (n: number) => `Caption ${n}`,
   heading: "Heading",
@@ -40,6 +37,20 @@ const EN = {
   views: { lock: "Clients", stack: "Whole stack", clients: "Clients and keys" },
   remove: "Delete",
   left: (count: number) => `${count} ${count === 1 ? "character" : "characters"} left`,
+  tooLong: (count: number) => `${count} ${count === 1 ? "character" : "characters"} too many. The end is cut off.`,
+  fields: {
+    title: "the title",
+    start: "the start",
+    end: "the end",
+    heading: "the heading",
+    text: "the text",
+    note: "the speaker note",
+    at: "the time",
+  },
+  labelOf: (part: string) => (part === "file" ? "the resource’s label" : `the label of ${part}`),
+  ofCaption: (n: number, field: string) => `${field} of caption ${n}`,
+  refused: (fields: readonly string[]) => `Refused, and not published as typed: ${fields.join(", ")}.`,
+  continueAnyway: "Continue anyway?",
   suggested: "Suggested",
   addSuggested: (heading: string, time: string) => `Add “${heading}” at ${time}`,
   add: "Add",
@@ -66,7 +77,9 @@ const EN = {
   nothingUploaded: "The link holds the run and your text. Nothing is uploaded.",
 };
 
-const ZH: typeof EN = {
+export type EditorStrings = typeof EN;
+
+const ZH: EditorStrings = {
   page: "添加字幕",
   title: "你的标题",
   start: "开始（秒）",
@@ -74,8 +87,6 @@ const ZH: typeof EN = {
   outOfRange: (min, max) => `请输入 ${min} 到 ${max} 之间的时间。`,
   occupied: "这个时刻已经有另一条字幕。",
   captions: "你的字幕",
-  saved: "草稿已保存在此浏览器",
-  notSaved: "此浏览器无法保存草稿。请复制链接或保存文件。",
   undo: "撤销",
   redo: "重做",
   none: "可以先生成初稿、选用建议，或在播放头处添加字幕。",
@@ -85,7 +96,6 @@ const ZH: typeof EN = {
   makePoster: "设为海报",
   isPoster: "已设为海报",
   aboutPoster: "读者点击播放之前看到的静态图片",
-  restore: (count) => `使用上一份草稿的 ${count} 条字幕`,
   untitled: "未命名字幕",
   caption: (n) => `字幕 ${n}`,
   heading: "小标题",
@@ -102,6 +112,20 @@ const ZH: typeof EN = {
   views: { lock: "客户端", stack: "全栈视图", clients: "客户端与键" },
   remove: "删除",
   left: (count) => `还可输入 ${count} 个字符`,
+  tooLong: (count) => `超出 ${count} 个字符，末尾会被截掉。`,
+  fields: {
+    title: "标题",
+    start: "开始时间",
+    end: "结束时间",
+    heading: "小标题",
+    text: "正文",
+    note: "演讲者备注",
+    at: "时间",
+  },
+  labelOf: (part) => (part === "file" ? "共享资源的标签" : `${part} 的标签`),
+  ofCaption: (n, field) => `字幕 ${n} 的${field}`,
+  refused: (fields) => `以下内容未被接受，不会按输入的原样发布：${fields.join("、")}。`,
+  continueAnyway: "仍要继续吗？",
   suggested: "建议",
   addSuggested: (heading, time) => `在 ${time} 添加“${heading}”`,
   add: "添加",
@@ -128,6 +152,6 @@ const ZH: typeof EN = {
   nothingUploaded: "链接包含这次运行和你的文字，不会上传任何内容。",
 };
 
-const MESSAGES = defineMessages({ en: EN, zh: ZH });
+export const EDITOR_MESSAGES = defineMessages({ en: EN, zh: ZH });
 
-export const useEditorStrings = (): typeof EN => useMessages(MESSAGES);
+export const useEditorStrings = (): EditorStrings => useMessages(EDITOR_MESSAGES);

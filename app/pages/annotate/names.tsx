@@ -5,6 +5,7 @@ import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { TextField } from "../../shared/ui/field.tsx";
+import { withTyped } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import css from "./names.module.css";
 
@@ -33,31 +34,21 @@ const MESSAGES = defineMessages({
   },
 });
 
-/** What a field shows instead of its label, which is the one that it was typed over. */
-interface Typed {
-  readonly text: string;
-  readonly over: string;
-}
-
 export function Names() {
   const messages = useMessages(MESSAGES);
   const editor = useEditor();
-  const labels = useEditorState(({ draft }) => draft.labels) ?? {};
+  const { labels = {}, typed } = useEditorState(({ draft }) => draft);
   const replay = useReplayState((state) => state.replay);
-  const [typed, setTyped] = useState<Readonly<Record<string, Typed>>>({});
   /** The label that the focused field had before this visit. */
   const before = useRef("");
   const parts = labelledParts(replay);
+  const [opensAtFirst] = useState(() => parts.some((part) => typed?.[part] !== undefined));
 
   const titleOf = (part: string): string => {
     if (part === "file") return messages.resource;
     return replay.servers.some(({ id }) => id === part) ? messages.server(part) : messages.client(part);
   };
-  // Undo replaces whatever was typed.
-  const textOf = (part: string): string => {
-    const label = labels[part] ?? "";
-    return typed[part]?.over === label ? typed[part].text : label;
-  };
+  const textOf = (part: string): string => typed?.[part] ?? labels[part] ?? "";
   const reasonFor = (problem: LabelProblem, text: string): string => {
     if ("other" in problem)
       return problem.is === "repeated" ? messages.repeated(titleOf(problem.other)) : messages.shortName(problem.other);
@@ -65,7 +56,7 @@ export function Names() {
   };
   const change = (changed: string, value: string): void => {
     const next: Record<string, string> = { ...labels };
-    const refused: Record<string, Typed> = {};
+    let refused = typed ?? {};
     // The change may free a label that another field was refused.
     for (const part of new Set([changed, ...parts])) {
       const text = part === changed ? value : textOf(part);
@@ -74,15 +65,13 @@ export function Names() {
       const label = wanted.find((one) => labelProblem(part, one, next, parts) === null);
       if (label === "") delete next[part];
       else if (label !== undefined) next[part] = label;
-      if (text !== (next[part] ?? "")) refused[part] = { text, over: next[part] ?? "" };
+      refused = withTyped(refused, part, text === (next[part] ?? "") ? undefined : text);
     }
-    setTyped(refused);
-    if (parts.some((part) => next[part] !== labels[part]))
-      editor.edit({ ...editor.state.draft, labels: next }, `label ${changed}`);
+    editor.edit({ ...editor.state.draft, labels: next, typed: refused }, `label ${changed}`);
   };
 
   return (
-    <details className={css["names"]}>
+    <details className={css["names"]} open={opensAtFirst}>
       <summary>
         {messages.names} <span>{parts.flatMap((part) => labels[part] ?? []).join(" · ")}</span>
       </summary>

@@ -46,7 +46,7 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
   const isRefused = link !== undefined && (link instanceof Error || !link.ok);
   const urlOf = (fragment: string): string => `${siteUrl("")}#${fragment}`;
   const copy = async (): Promise<void> => {
-    const latest = await makeLink();
+    const latest = await encodeLink(await editor.publish());
     field.current?.select();
     if (latest.ok) await navigator.clipboard.writeText(urlOf(latest.value));
     if (latest.ok) stop(SHARE_MESSAGES[lang].copied);
@@ -68,6 +68,7 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
             readOnly
             aria-label={messages.link}
             value={link?.ok ? urlOf(link.value) : ""}
+            onCopy={() => void editor.publish()}
             onFocus={({ target }) => target.select()}
           />
           <Button look="solid" onClick={() => void copy().catch(() => stop(SHARE_MESSAGES[lang].noClipboard))}>
@@ -82,12 +83,16 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
       {action(
         messages.html,
         messages.htmlWhat,
-        () => void save(`${name}.html`, () => htmlFile(outgoingRun(playback, withSecrets), lang)),
+        () =>
+          void save(`${name}.html`, async () => {
+            await editor.publish();
+            return await htmlFile(outgoingRun(editor.state.playback, withSecrets), lang);
+          }),
       )}
       {action(
         messages.file,
         messages.fileWhat,
-        () => void save(name + RUN_FILE_ENDING, async () => runFile(await editor.recording(), computeOnWorker, lang)),
+        () => void save(name + RUN_FILE_ENDING, async () => runFile(await editor.publish(), computeOnWorker, lang)),
       )}
       <p role="status">{status || messages.nothingUploaded}</p>
     </>

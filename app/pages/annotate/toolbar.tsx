@@ -4,7 +4,7 @@ import { instantsOf } from "../../../engine/replay.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Transport } from "../../views/story/controls/transport.tsx";
-import { type Edge, isFull, rangeOf, withEdge } from "./draft.ts";
+import { type Edge, isFull, rangeOf, withEdge, withTyped } from "./draft.ts";
 import { secondsAt, useEditor, useEditorState } from "./editor.ts";
 import { TimeField } from "./fields.tsx";
 import { useEditorStrings } from "./messages.ts";
@@ -60,7 +60,10 @@ function EdgeField({ edge }: { readonly edge: Edge }) {
       label={messages[edge]}
       value={draft[edge]}
       range={rangeOf(draft, edge, editor.latest)}
-      onChange={(seconds) => editor.edit(withEdge(draft, edge, seconds))}
+      typed={draft.typed?.[edge]}
+      onChange={(seconds, typed) =>
+        editor.edit({ ...withEdge(draft, edge, seconds), typed: withTyped(draft.typed, edge, typed) })
+      }
     />
   );
 }
