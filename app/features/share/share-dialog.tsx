@@ -1,5 +1,5 @@
 /** The Share dialog and the Embed dialog, for any playback. All that they write is of the moment at which they opened. */
-import { useCallback, useLayoutEffect, useMemo, useState } from "react";
+import { type ReactNode, useCallback, useLayoutEffect, useMemo, useState } from "react";
 import type { Lang } from "../../i18n/lang.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
@@ -29,6 +29,8 @@ interface Props {
   readonly what: "share" | "embed";
   /** The text in the editor, which may not have run. */
   readonly editedSource?: string | undefined;
+  /** What the page has to say before anything is published. */
+  readonly warning?: ReactNode;
   readonly onOpenFile: (file: File) => void;
   /** Opens the run in the editor. */
   readonly onAnnotate?: (() => void) | undefined;
@@ -43,7 +45,7 @@ export default function ShareDialog(props: Props) {
   return <ShareRun key={source} {...props} />;
 }
 
-function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClose }: Props) {
+function ShareRun({ what, editedSource, warning, onOpenFile, onAnnotate, onPresent, onClose }: Props) {
   const messages = useMessages(MESSAGES);
   const language = useLanguage();
   const playback = usePlayback();
@@ -70,6 +72,7 @@ function ShareRun({ what, editedSource, onOpenFile, onAnnotate, onPresent, onClo
   const fragment = outcome?.ok ? outcome.value : null;
   const status = (
     <>
+      {warning}
       {info.source === undefined ? null : <p>{messages.hasSource}</p>}
       {editedSource === undefined || editedSource === info.source ? null : (
         <p role="alert">

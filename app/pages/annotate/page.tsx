@@ -19,6 +19,7 @@ import { useEditorStrings } from "./messages.ts";
 import { Names } from "./names.tsx";
 import css from "./page.module.css";
 import { Preview } from "./preview.tsx";
+import { Refused } from "./refused.tsx";
 import { SharePanel } from "./share-panel.tsx";
 import { EditorTimeline } from "./timeline.tsx";
 
@@ -64,7 +65,12 @@ export function EditorPage({ masking, ...drafts }: Props) {
           <SharePanel masking={masking} onEmbed={() => open("embed")} />
         </main>
         {dialog && (
-          <ShareDialog what={dialog} onOpenFile={(file) => void openFile(file)} onClose={() => setDialog(null)} />
+          <ShareDialog
+            what={dialog}
+            warning={<Refused />}
+            onOpenFile={(file) => void openFile(file)}
+            onClose={() => setDialog(null)}
+          />
         )}
       </div>
     </PlaybackProvider>

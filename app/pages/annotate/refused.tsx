@@ -1,0 +1,37 @@
+/** Tells the author, wherever the story is published, which fields it does not have as they were typed. */
+import { shorten } from "../../shared/shorten.ts";
+import type { Draft } from "./draft.ts";
+import { useEditorState } from "./editor.ts";
+import { type EditorStrings, useEditorStrings } from "./messages.ts";
+
+const QUOTED_MAX = 24;
+
+/** Null if every field has been accepted. */
+export function describeRefused({ typed = {}, labels, captions }: Draft, messages: EditorStrings): string | null {
+  const names: Record<string, string> = messages.fields;
+  const quoted = (name: string, text: string): string => `${name} “${shorten(text, QUOTED_MAX)}”`;
+  const fields = [
+    ...Object.entries(typed)
+      // A label only loses its outer spaces.
+      .filter(([field, text]) => field in names || text.trim() !== (labels?.[field] ?? ""))
+      .map(([field, text]) => quoted(names[field] ?? messages.labelOf(field), text)),
+    ...captions.flatMap((caption, i) =>
+      Object.entries(caption.typed ?? {}).map(([field, text]) =>
+        quoted(messages.ofCaption(i + 1, names[field] ?? field), text),
+      ),
+    ),
+  ];
+  return fields.length === 0 ? null : messages.refused(fields);
+}
+
+export function Refused() {
+  const text = describeRefused(
+    useEditorState((state) => state.draft),
+    useEditorStrings(),
+  );
+  return text === null ? null : (
+    <p role="alert">
+      <strong>{text}</strong>
+    </p>
+  );
+}
