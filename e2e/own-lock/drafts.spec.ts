@@ -72,6 +72,9 @@ test("full storage is announced, with the draft as a file", async ({ page }) => 
   await openEditor(page, "redis-buggy", named("mine"));
   await expect(page.getByRole("alert").filter({ hasText: "Your draft is not saved" })).toBeVisible();
   expect(readFileSync(await download(page, /^Download it/, scratchFolder()), "utf8")).toBe(named("mine"));
+  const [question] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
+  expect(question.type()).toBe("beforeunload");
+  await question.dismiss();
 });
 
 test("the editor has a loading state, a URL and a history entry of its own", async ({ page }) => {

@@ -4,6 +4,7 @@
  */
 import * as v from "valibot";
 import { readStored, removeStored, storedKeys, writeStored } from "../../../shared/storage.ts";
+import { setUnsaved } from "../../../shared/unsaved.ts";
 
 /** Releases that kept a single draft stored it under exactly this key, without a time. */
 const PREFIX = "lockstep-program";
@@ -74,6 +75,7 @@ export class Drafts {
   remove({ key }: Draft): void {
     this.#unsaved.delete(key);
     removeStored("localStorage", key);
+    this.#flush();
     if (this.#shown?.key === key) this.show(undefined);
   }
 
@@ -89,12 +91,17 @@ export class Drafts {
     return this.#unsaved.get(key) ?? (stored.success ? { ...stored.output, key } : undefined);
   }
 
-  /** Room may have been freed since a draft was refused, so each write tries those again. */
   #write(draft: Draft): void {
     this.#unsaved.set(draft.key, draft);
+    this.#flush();
+    this.show(draft);
+  }
+
+  /** Room may have been freed since a draft was refused, so each write and each deletion tries those again. */
+  #flush(): void {
     for (const { key, ...fields } of this.#unsaved.values())
       if (writeStored("localStorage", key, fields)) this.#unsaved.delete(key);
-    this.show(draft);
+    setUnsaved(this, this.hasUnsaved);
   }
 }
 
