@@ -204,6 +204,29 @@ test("an author replaces a failing solution by playing, and hands out nothing th
     ok: true,
     value: { challenge: handout, answer: expect.any(Array) },
   });
+  await student.keyboard.press("Escape");
+  await button(student, "Continue with the solution saved in this browser").click();
+  await expect(student.getByRole("alert")).toContainText("Your solution works");
+});
+
+test("moves and typed code survive their tab", async ({ page, context }) => {
+  const program = (tab: Page) => tab.getByRole("textbox", { name: "The lock program" });
+  await page.goto("/?challenge=leaderless");
+  await act(page, "Crash", "n2");
+  await page.goto("/?challenge=no-expiry");
+  await program(page).press("ControlOrMeta+Home");
+  await page.keyboard.insertText("// Half done\n");
+  await expect(program(page)).toContainText("// Half done");
+  await page.close();
+
+  const next = await context.newPage();
+  await next.goto("/?challenge=no-expiry");
+  await expect(program(next)).toContainText("// Half done");
+  await next.goto("/?challenge=leaderless");
+  await expect(region(next, "Faults")).toContainText("0 of 3");
+  await button(next, "Continue an earlier attempt").click();
+  await expect(region(next, "Faults")).toContainText(/1 of 3.*Crash n2/);
+  await expect(button(next, "Continue an earlier attempt")).toHaveCount(0);
 });
 
 test(

@@ -77,7 +77,7 @@ test("an embedded exercise waits for its reader, and pauses once the candidate h
   expect(await virtualTime(frame)).toBeLessThan(0.15);
 });
 
-test("refused logs name their line, and stay through Escape and a reload", async ({ page }) => {
+test("refused logs name their line, and stay through Escape, a reload and a closed tab", async ({ page, context }) => {
   const typed = "(a) 1 2\n\n(b) 1 1 2";
   await startFrom(page, typed);
   await expect(page.getByRole("dialog").getByRole("alert")).toContainText("Line 3: term 2 begins at index 3");
@@ -85,6 +85,13 @@ test("refused logs name their line, and stay through Escape and a reload", async
   await page.reload();
   await openForm(page);
   await expect(field(page)).toHaveValue(typed);
+
+  await page.close();
+  const next = await context.newPage();
+  await next.goto("/?sandbox=raft");
+  await openForm(next);
+  await button(next, "Continue an earlier table").click();
+  await expect(field(next)).toHaveValue(typed);
 });
 
 test("taking over Figure 7 keeps its labels and its first columns", async ({ page }) => {

@@ -1,5 +1,5 @@
 /** JSON in the browser's storage. A browser that blocks storage throws when it is merely named, so callers pass its name. */
-type Area = "localStorage" | "sessionStorage";
+export type Area = "localStorage" | "sessionStorage";
 
 /** Undefined if the value is missing or damaged, or if storage is blocked. */
 export function readStored(area: Area, key: string): unknown {

@@ -28,7 +28,8 @@ export const AUTHOR_MESSAGES = defineMessages({
     saveOwn: "Save with my solution",
     saveForClass: "Save for the class",
     handedOut: "Links, embeds and the class’s file include the hints and the lesson, but not your solution.",
-    notKept: "This browser’s storage is full or unavailable. Save your solution before you reload.",
+    resume: "Continue with the solution saved in this browser",
+    notKept: "This browser’s storage is full or unavailable. Save your solution before you leave.",
   },
   zh: {
     claim: "我是这个挑战的作者",
@@ -44,7 +45,8 @@ export const AUTHOR_MESSAGES = defineMessages({
     saveOwn: "保存（含解法）",
     saveForClass: "保存学生用的文件",
     handedOut: "链接、嵌入代码和学生用的文件都包含提示与总结，但不含你的解法。",
-    notKept: "浏览器的存储已满或不可用。刷新页面前，请先保存你的解法。",
+    resume: "继续使用此浏览器保存的解法",
+    notKept: "浏览器的存储已满或不可用。离开页面前，请先保存你的解法。",
   },
 });
 

@@ -74,7 +74,7 @@ const EN = {
   showSolution: "Show the solution",
   shownSolution: "The course’s solution",
   ownAttempt: "Back to my own attempt",
-  notSaved: "A reload will lose your attempt, because this browser’s storage is full or unavailable.",
+  notSaved: "Leaving this page may lose your attempt, because this browser’s storage is full or unavailable.",
   download: "Download it as a file",
   verdicts: {
     checking: "Checking the link’s solution…",
@@ -183,7 +183,7 @@ export const CHALLENGE_MESSAGES = defineMessages({
     showSolution: "查看解法",
     shownSolution: "课程的参考解法",
     ownAttempt: "回到我自己的尝试",
-    notSaved: "浏览器的存储已满或不可用，刷新页面会丢失你的尝试。",
+    notSaved: "浏览器的存储已满或不可用，离开页面可能会丢失你的尝试。",
     download: "下载为文件",
     verdicts: {
       checking: "正在检查链接里的解法…",

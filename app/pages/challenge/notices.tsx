@@ -18,12 +18,14 @@ const MESSAGES = defineMessages({
   en: {
     outdated: "This is an earlier revision of the challenge, for which the link was made.",
     current: "Open the current revision",
+    other: "Continue an earlier attempt",
     watching:
       "This is the course’s solution. It does not count, even if you change it. Choose “Start again” to solve the challenge yourself.",
   },
   zh: {
     outdated: "这是该挑战的旧版本，链接是在这个版本上生成的。",
     current: "打开当前版本",
+    other: "继续之前的尝试",
     watching: "这是课程的参考解法，即使改动它也不计入进度。点“重新开始”，自己来解。",
   },
 });
@@ -50,6 +52,7 @@ export function Notices({ named, board }: { readonly named: NamedChallenge; read
       {attempt !== undefined && !showsAttempt && (
         <Button onClick={() => board.open("player", attempt)}>{common.ownAttempt}</Button>
       )}
+      {board.openOther && <Button onClick={board.openOther}>{messages.other}</Button>}
       {!board.isSaved && (
         <p className={shared["verdict"]} role="alert">
           {common.notSaved}{" "}

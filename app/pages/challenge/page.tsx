@@ -28,7 +28,7 @@ import { Notices } from "./notices.tsx";
 import type { Submission } from "../../shared/challenge/open.ts";
 import type { Surroundings } from "./parts.tsx";
 import { boardPath } from "./revision.ts";
-import { savedAttempt } from "./saved-attempt.ts";
+import { SavedAttempts } from "./saved-attempt.ts";
 import { type BoardEvents, type BoardState, useBoard } from "./use-board.ts";
 
 const EmbedChallenge = lazyPanel(() => import("./embed-dialog.tsx"));
@@ -42,6 +42,8 @@ interface Props {
   readonly named: NamedChallenge;
   readonly linked: LinkResult<Submission> | null;
   readonly file: OpenFile | undefined;
+  /** Opens the challenge with the solution that its author has left in this browser, if there is one. */
+  readonly onResume: (() => void) | undefined;
   readonly Attempt: ComponentType<AttemptProps>;
 }
 
@@ -57,7 +59,7 @@ function firstBoard(linked: Props["linked"], authors: Answer | undefined, saved:
   };
 }
 
-export function ChallengePage({ named, linked, file, Attempt }: Props) {
+export function ChallengePage({ named, linked, file, onResume, Attempt }: Props) {
   const { challenge, source } = named;
   const messages = useMessages(CHALLENGE_MESSAGES);
   const authorMessages = useMessages(AUTHOR_MESSAGES);
@@ -65,8 +67,8 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   const isOfCourse = typeof source === "string";
   const place = isOfCourse ? placeOf(challengeStepId(source)) : 0;
   const authorsSolution = file && challenge.solution;
-  const saved = useMemo(() => savedAttempt(named), [named]);
-  const board = useBoard(named, firstBoard(linked, authorsSolution, saved), saved);
+  const saved = useMemo(() => new SavedAttempts(named), [named]);
+  const board = useBoard(named, firstBoard(linked, authorsSolution, saved.first), saved);
   const { origin, solution, open } = board;
   // A file without a solution may be an author's draft, or the copy that a student was given.
   const [isAuthor, setIsAuthor] = useState(authorsSolution !== undefined);
@@ -113,6 +115,7 @@ export function ChallengePage({ named, linked, file, Attempt }: Props) {
   const notice = (
     <>
       {file && !isAuthor && <Button onClick={() => setIsAuthor(true)}>{authorMessages.claim}</Button>}
+      {onResume && <Button onClick={onResume}>{authorMessages.resume}</Button>}
       {file && isAuthor && <AuthorPanel {...{ named, file, board }} />}
       <Notices {...{ named, board }} />
     </>

@@ -58,7 +58,7 @@ async function showFile(root: HTMLElement, file: Blob): Promise<void> {
 async function showLink(root: HTMLElement, named: LinkResult<NamedChallenge>): Promise<void> {
   if (!named.ok) return choose(root, (lang) => describeFileProblem(lang, named.problem, "link"));
   const linked = isLink(location.hash) ? submissionIn(location.hash, named.value) : null;
-  const kept = keptFile(named.value);
+  const kept = keptFile("sessionStorage", named.value);
   if (kept === undefined) await show(root, linked?.ok ? linked.value.judge : named.value, "link", linked);
   else await show(root, kept, "file", linked);
 }
@@ -74,8 +74,12 @@ async function show(
     if (typeof named.source !== "string" && linked === null) replaceUrl(siteUrl(await pathOf(named)));
     const replace = (next: NamedChallenge): void => void show(root, next, "file");
     const file = from === "file" ? { isKept: keepFile(named), replace } : undefined;
+    // An author who opens the link in a new tab wants to see what students get, so the solution is only offered.
+    const showsSolution = from === "file" && named.challenge.solution !== undefined;
+    const kept = showsSolution || linked !== null ? undefined : keptFile("localStorage", named);
+    const onResume = kept && (() => replace(kept));
     const Attempt = await viewOf(named);
-    render(root, <ChallengePage {...{ named, linked, file, Attempt }} />);
+    render(root, <ChallengePage {...{ named, linked, file, onResume, Attempt }} />);
   } catch (error) {
     choose(root, (lang) => describeFileProblem(lang, { why: "not-replayable", detail: messageOf(error) }, from));
   }

@@ -1,10 +1,11 @@
 /** Tracks whose answer is on the board, and decides what is saved and what counts as solved. */
 import { useCallback, useState } from "react";
+import { isEqual } from "../../../engine/index.ts";
 import { challengeStepId } from "../../../engine/replay.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
 import { finishSteps } from "../../shared/progress.ts";
 import type { Opened, Origin, Rejection } from "./claims.tsx";
-import { saveAttempt } from "./saved-attempt.ts";
+import type { SavedAttempts } from "./saved-attempt.ts";
 
 /** What the view of a challenge reports. The functions change only together with `opened`. */
 export interface BoardEvents {
@@ -32,34 +33,48 @@ export interface Board extends BoardState {
   /** The player's latest attempt, even while the board shows another answer. */
   readonly attempt: Answer | undefined;
   readonly isSaved: boolean;
+  /** Opens an attempt from another tab. Undefined if there is none, or if the present one could not be saved. */
+  readonly openOther: (() => void) | undefined;
   readonly events: BoardEvents;
   readonly open: (origin: Origin, answer?: Answer) => void;
 }
 
-export function useBoard(named: NamedChallenge, first: BoardState, saved: Answer | undefined): Board {
-  const [state, setState] = useState(first);
-  const [own, setOwn] = useState({ attempt: saved, isSaved: true });
+export function useBoard(named: NamedChallenge, first: BoardState, saved: SavedAttempts): Board {
+  const [state, setState] = useState(() => {
+    saved.open(first.opened);
+    return first;
+  });
+  const [own, setOwn] = useState({ attempt: saved.first, isSaved: true });
   const { opened, isChanged } = state;
   const isWatching = opened.origin === "course";
 
-  const open = useCallback((origin: Origin, answer?: Answer) => setState({ opened: { origin, answer } }), []);
+  const open = useCallback(
+    (origin: Origin, answer?: Answer) => {
+      saved.open({ origin, answer });
+      setState({ opened: { origin, answer } });
+    },
+    [saved],
+  );
   // A report that arrives after another answer was opened is ignored.
   const update = useCallback(
-    (change: Partial<BoardState>) => setState((last) => (last.opened === opened ? { ...last, ...change } : last)),
+    (fields: Partial<BoardState>) => setState((last) => (last.opened === opened ? { ...last, ...fields } : last)),
     [opened],
   );
   const onVerdict = useCallback((rejection: Rejection | null) => update({ rejection }), [update]);
-  const onAttempt = useCallback(
-    (attempt: Answer) => {
-      if (isWatching) return;
-      setOwn({ attempt, isSaved: saveAttempt(named, attempt) });
+  const change = useCallback(
+    (attempt: Answer, isSaved: boolean) => {
+      setOwn({ attempt, isSaved });
       update({ isChanged: true });
     },
-    [named, isWatching, update],
+    [update],
+  );
+  const onAttempt = useCallback(
+    (attempt: Answer) => (isWatching ? undefined : change(attempt, saved.save(attempt))),
+    [saved, isWatching, change],
   );
   const onRestart = useCallback(
-    (start: Answer) => (isWatching ? open("player") : onAttempt(start)),
-    [isWatching, open, onAttempt],
+    (start: Answer) => (isWatching ? open("player") : change(start, saved.save(undefined))),
+    [saved, isWatching, open, change],
   );
   const onSolution = useCallback(
     (solution: Answer | undefined, isOwn: boolean) => {
@@ -71,5 +86,11 @@ export function useBoard(named: NamedChallenge, first: BoardState, saved: Answer
     [named, isWatching, update],
   );
   const events = { onVerdict, onAttempt, onRestart, onSolution };
-  return { ...state, ...own, origin: isChanged ? "player" : opened.origin, events, open };
+  const other = own.isSaved ? saved.other() : undefined;
+  const switchTo = (attempt: Answer): void => {
+    setOwn({ attempt, isSaved: true });
+    open("player", attempt);
+  };
+  const openOther = other === undefined || isEqual(other, own.attempt) ? undefined : () => switchTo(other);
+  return { ...state, ...own, openOther, origin: isChanged ? "player" : opened.origin, events, open };
 }

@@ -3,24 +3,28 @@ import { stepOfStory } from "../../../engine/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { shownAnswer } from "../../playback/replay/predictions.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
+import { fingerprint } from "../../shared/fingerprint.ts";
 import { finishSteps, savePredictions } from "../../shared/progress.ts";
+import { readStored } from "../../shared/storage.ts";
 import { currentEntry, updateEntry } from "../../shared/url/history.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { ownStory } from "../../shared/url/site.ts";
 import { placeOf } from "../course/course.tsx";
+import type { Place } from "./stored-place.ts";
 
 export async function keepPlace(player: ReplayPlayback): Promise<void> {
   const scene = Number(queryParam("scene")) - 1;
   if (scene in player.story.script.scenes) {
     const stored = currentEntry().place;
     const place = stored === undefined ? undefined : (await import("./stored-place.ts")).parsePlace(stored);
-    await (place ? player.open(scene) : player.reach(scene));
-    if (place && place.actions.length > 0) await player.redo(place.actions, place.isTurnSkipped);
-    if (place) {
-      await player.seek(place.at);
-      player.pause();
-    } else if (queryParam("autoplay") === "0") player.showStill(player.state.scene);
+    if (place) await goTo(player, { ...place, scene });
+    else {
+      await player.reach(scene);
+      if (queryParam("autoplay") === "0") player.showStill(player.state.scene);
+    }
   }
+  const keepActions = actionKeeper(player);
+  keepActions();
   keepProgress(player);
   keepPrediction(player);
   let saved = "";
@@ -33,7 +37,38 @@ export async function keepPlace(player: ReplayPlayback): Promise<void> {
     saved = now;
     savedActions = state.replay.userActions;
     savePlace(player);
+    keepActions();
   });
+}
+
+async function goTo(player: ReplayPlayback, { scene = 0, actions, isTurnSkipped, at }: Place): Promise<void> {
+  await player.open(scene);
+  if (actions.length > 0) await player.redo(actions, isTurnSkipped);
+  await player.seek(at);
+  player.pause();
+}
+
+/** The code that keeps actions beyond the tab is loaded once there are any. */
+function actionKeeper(player: ReplayPlayback): () => void {
+  const { id, spec, recorded } = player.story;
+  const key = `lockstep-actions:${id}:${fingerprint([spec, recorded?.commands])}`;
+  const { place: first } = currentEntry();
+  let save: Promise<(place: unknown) => void> | undefined;
+  return () => {
+    const place = currentPlace(player);
+    if (save === undefined && place.actions.length === 0 && readStored("localStorage", key) === undefined) return;
+    save ??= import("./kept-actions.tsx").then(({ keepActions }) =>
+      keepActions(player, key, first, (to) => goTo(player, to)),
+    );
+    // The history entry still has the actions, and the next change tries the download again.
+    save.then((run) => run(place)).catch(() => (save = undefined));
+  };
+}
+
+function currentPlace(player: ReplayPlayback) {
+  const { state } = player;
+  const { replay, isTurnSkipped } = state;
+  return { at: player.position().at, actions: replay.userActions, isTurnSkipped, scene: sceneIndex(state) };
 }
 
 /** A step of the course is done at its last scene. */
@@ -68,9 +103,7 @@ function savePlace(player: ReplayPlayback): void {
   // A URL with neither a story nor a scene is the home page's.
   const namesStory = ownStory() !== undefined || queryParam("story") !== null;
   setQuery({ scene: isAtStart && namesStory ? "" : String(sceneIndex(state) + 1) });
-  updateEntry({
-    place: { at: player.position().at, actions: state.replay.userActions, isTurnSkipped: state.isTurnSkipped },
-  });
+  updateEntry({ place: currentPlace(player) });
 }
 
 /** Continues the story from the current moment in the sandbox. */

@@ -8,6 +8,7 @@ import { formatInstant, useStoryStrings } from "../../views/stage/words/strings.
 import { Answer } from "../../views/story/prediction.tsx";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 import css from "./head.module.css";
+import { useKeptNotice } from "./kept-notice.ts";
 
 /** A prediction's answer, and notices about a wrong action, a departure from the script or a failure. */
 export function Notices() {
@@ -19,6 +20,7 @@ export function Notices() {
   const leftOut = useReplayState(({ replay, at }) => replay.leftOut.findLast((action) => action.at <= at));
   const waits = useReplayState(({ pending }) => pending !== null);
   const failed = useReplayState((state) => state.failed);
+  const { notice } = useKeptNotice();
   const lang = queryParam("lang") ?? "auto";
   const { title, scenes } = player.story.script;
   const lacks = [title, ...scenes.flatMap((scene) => [scene.title, scene.text])].some(
@@ -43,6 +45,7 @@ export function Notices() {
           </button>
         </p>
       )}
+      {notice}
       {waits ? <p className={css["late"]}>{strings.starting}</p> : null}
       {failed ? (
         <p>

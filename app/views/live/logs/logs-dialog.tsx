@@ -6,6 +6,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { startFromLogs } from "../../../playback/live/stack.ts";
 import { FIRST_SPEC } from "../../../playback/live/subjects.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
+import { KeptWork } from "../../../shared/kept-work.ts";
 import { readStored, writeStored } from "../../../shared/storage.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import controls from "../../../shared/ui/controls.module.css";
@@ -27,15 +28,27 @@ const FIGURE_7 = `1 1 1 4 4 5 5 6 6 6
 (e) 1 1 1 4 4 4 4
 (f) 1 1 1 2 2 2 3 3 3 3 3`;
 
-/** The text outlasts the dialog, and a reload too if the browser has storage. Null until the user types. */
-const useDraft = create<string | null>(() => {
-  const stored = readStored("sessionStorage", DRAFT_KEY);
-  return typeof stored === "string" ? stored : null;
+const asText = (stored: unknown): string | undefined => (typeof stored === "string" ? stored : undefined);
+
+/** The browser has the tables of all tabs, and each tab remembers its own. */
+const kept = new KeptWork(DRAFT_KEY, asText);
+
+/** The text outlasts the dialog. It is undefined until the user types. */
+const useDraft = create<{ readonly draft: string | undefined; readonly isSaved: boolean }>(() => {
+  const draft = asText(readStored("sessionStorage", DRAFT_KEY));
+  kept.show(draft);
+  return { draft, isSaved: true };
 });
 
-function setDraft(text: string): void {
-  useDraft.setState(text, true);
-  writeStored("sessionStorage", DRAFT_KEY, text);
+function setDraft(draft: string): void {
+  writeStored("sessionStorage", DRAFT_KEY, draft);
+  useDraft.setState({ draft, isSaved: kept.save(draft.trim() === "" ? undefined : draft) });
+}
+
+function switchTo(draft: string): void {
+  kept.show(draft);
+  writeStored("sessionStorage", DRAFT_KEY, draft);
+  useDraft.setState({ draft });
 }
 
 export default function LogsDialog({ onClose }: { readonly onClose: () => void }) {
@@ -44,7 +57,9 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
   const player = usePlayer();
   const { initialLogs = [], timing, checkQuorum, preVote, timerRule } = useRunState(({ spec }) => spec.config);
   const labels = useRunState((state) => state.labels) ?? [];
-  const text = useDraft() ?? formatLogs({ logs: initialLogs, labels });
+  const { draft, isSaved } = useDraft();
+  const text = draft ?? formatLogs({ logs: initialLogs, labels });
+  const earlier = isSaved ? kept.other() : undefined;
   // A line that is still being typed is often wrong, so a problem is an alert only once the user tries to start.
   const [hasTried, setTried] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
@@ -92,10 +107,16 @@ export default function LogsDialog({ onClose }: { readonly onClose: () => void }
         <div role="status">
           {election && <p className={css["warning"]}>{messages.impossible(election, logs.length, needed)}</p>}
         </div>
+        {!isSaved && (
+          <p className={controls["problem"]} role="alert">
+            {messages.notSaved}
+          </p>
+        )}
         <div className={css["buttons"]}>
           <Button type="submit" look="solid">
             {messages.start}
           </Button>
+          {earlier !== undefined && <Button onClick={() => switchTo(earlier)}>{messages.earlier}</Button>}
           {text.trim() === "" && <Button onClick={() => setDraft(FIGURE_7)}>{messages.figure7}</Button>}
         </div>
       </form>
