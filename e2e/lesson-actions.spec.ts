@@ -9,12 +9,19 @@ test("a reader's fault survives the tab, and a new tab offers to continue with i
   await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.startsWith("lockstep-actions")));
   await page.close();
 
+  const second = await context.newPage();
+  await second.goto(`${lesson}&scene=3`);
+  await second.getByRole("button", { name: /^n3: / }).click();
+  await expect.poll(() => second.evaluate(() => JSON.stringify(localStorage))).toContain("n3");
+  await second.close();
+
   const next = await context.newPage();
   await next.goto(lesson);
   const offer = next.getByRole("button", { name: "Continue with them" });
   await expect(offer).toBeVisible();
   await expect(next.getByRole("button", crashed)).toHaveCount(0);
+  await next.getByRole("button", { name: "Discard them" }).click();
   await offer.click();
-  await expect(next.getByRole("button", crashed)).toBeVisible();
+  await expect(next.getByRole("button", crashed)).toHaveAccessibleName(/^n2/);
   await expect(offer).toHaveCount(0);
 });

@@ -131,6 +131,26 @@ test("a run with a password is stored masked, and its terminal has the mask to l
   await enter(page, "get user --user root:masked-1 --print-value-only", /only\s*alice/);
 });
 
+test("a rewound run keeps its timeline, and a line that is not entered makes the page ask", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&services=0&speed=10");
+  await expect(leader(page)).toHaveCount(1);
+  await enter(page, "put user alice", "OK");
+  await pause(page);
+  const timeline = page.getByRole("slider").first();
+  await timeline.press("Home");
+  await expect(page.getByRole("log")).not.toContainText("alice");
+  await page.reload();
+  await timeline.press("End");
+  await expect(page.getByRole("log")).toContainText("put user alice");
+
+  const asks = () => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  expect(await asks()).toBe(false);
+  await page.locator("#console-line").fill("put half");
+  await expect.poll(asks).toBe(true);
+  await enter(page, "put half typed", /typed\s*OK/);
+  await expect.poll(asks).toBe(false);
+});
+
 test("the runs of two closed tabs are offered in a new one, which opens as usual", async ({ page, context }) => {
   for (const id of ["n1", "n2"]) {
     const tab = await context.newPage();

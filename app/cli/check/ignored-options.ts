@@ -1,5 +1,6 @@
 /** Finds options that work in a check, but that the older library of the user's project would silently drop. */
-import { lt, satisfies } from "semver";
+import lt from "semver/functions/lt.js";
+import satisfies from "semver/functions/satisfies.js";
 import { readModule } from "../../../engine/guest/paste/module.ts";
 import { nameOf, Uses } from "../../../engine/guest/paste/uses.ts";
 import { CompileError } from "../../../engine/guest/translate.ts";

@@ -2,7 +2,9 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
-import { major, satisfies, valid } from "semver";
+import major from "semver/functions/major.js";
+import satisfies from "semver/functions/satisfies.js";
+import valid from "semver/functions/valid.js";
 import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
 import {
   librariesIn,

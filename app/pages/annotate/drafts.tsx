@@ -12,7 +12,8 @@ const MESSAGES = defineMessages({
   en: {
     saved: "Draft saved in this browser",
     restored: "This is your latest draft. Undo shows the text that it replaced.",
-    notSaved: "This browser cannot save the draft. Delete old drafts, copy the link or save the file.",
+    notSaved:
+      "This browser cannot save the draft. Its storage is full or blocked. Delete old drafts, copy the link or save the file.",
     related: "You have another draft for this run or a similar one.",
     drafts: "Drafts",
     heading: "Drafts in this browser",
@@ -28,7 +29,7 @@ const MESSAGES = defineMessages({
   zh: {
     saved: "草稿已保存在此浏览器",
     restored: "这是你最新的草稿。撤销可以看到被它替换的文字。",
-    notSaved: "此浏览器无法保存草稿。请删除旧草稿、复制链接或保存文件。",
+    notSaved: "此浏览器的存储已满或不可用，无法保存草稿。请删除旧草稿、复制链接或保存文件。",
     related: "这次运行或相近的运行还有你的另一份草稿。",
     drafts: "草稿",
     heading: "此浏览器中的草稿",

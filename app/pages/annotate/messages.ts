@@ -49,7 +49,8 @@ const EN = {
   },
   labelOf: (part: string) => (part === "file" ? "the resource’s label" : `the label of ${part}`),
   ofCaption: (n: number, field: string) => `${field} of caption ${n}`,
-  refused: (fields: readonly string[]) => `Refused, and not published as typed: ${fields.join(", ")}.`,
+  refused: (fields: readonly string[]) =>
+    `These fields were refused: ${fields.join(", ")}. Readers get the earlier value, or a text that is cut at its limit.`,
   continueAnyway: "Continue anyway?",
   suggested: "Suggested",
   addSuggested: (heading: string, time: string) => `Add “${heading}” at ${time}`,
@@ -124,7 +125,7 @@ const ZH: EditorStrings = {
   },
   labelOf: (part) => (part === "file" ? "共享资源的标签" : `${part} 的标签`),
   ofCaption: (n, field) => `字幕 ${n} 的${field}`,
-  refused: (fields) => `以下内容未被接受，不会按输入的原样发布：${fields.join("、")}。`,
+  refused: (fields) => `以下内容未被接受：${fields.join("、")}。读者看到的是之前的值，或截到上限的文字。`,
   continueAnyway: "仍要继续吗？",
   suggested: "建议",
   addSuggested: (heading, time) => `在 ${time} 添加“${heading}”`,

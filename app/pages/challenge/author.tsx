@@ -29,7 +29,7 @@ export const AUTHOR_MESSAGES = defineMessages({
     saveForClass: "Save for the class",
     handedOut: "Links, embeds and the class’s file include the hints and the lesson, but not your solution.",
     resume: "Continue with the solution saved in this browser",
-    notKept: "This browser’s storage is full or unavailable. Save your solution before you leave.",
+    notKept: "This browser’s storage is full or blocked. Save your solution before you leave.",
   },
   zh: {
     claim: "我是这个挑战的作者",

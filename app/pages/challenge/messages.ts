@@ -74,7 +74,7 @@ const EN = {
   showSolution: "Show the solution",
   shownSolution: "The course’s solution",
   ownAttempt: "Back to my own attempt",
-  notSaved: "Leaving this page may lose your attempt, because this browser’s storage is full or unavailable.",
+  notSaved: "Leaving this page may lose your attempt, because this browser’s storage is full or blocked.",
   download: "Download it as a file",
   verdicts: {
     checking: "Checking the link’s solution…",

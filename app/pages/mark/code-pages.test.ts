@@ -42,6 +42,13 @@ it.each(["", "\uFEFF"])("a stray Windows-1252 name need not garble a UTF-8 list 
   });
 });
 
+it("shows a late name if two code pages agree on all the others", async () => {
+  const alike = Array.from({ length: 40 }, (_, i) => inBytes(`José ${i}`));
+  const readings = await readingsOf(...alike, inBytes("Dvo\xf8\xe1k"));
+  const lastOf = (name: string) => readings.find(({ codePage }) => codePage === name)?.samples.at(-1);
+  expect(["Windows-1252", "Windows-1250"].map(lastOf)).toEqual(["Dvoøák", "Dvořák"]);
+});
+
 it("shows other words if every name is ASCII", async () => {
   expect((await readingsOf(inBytes("Ann,très bien")))[0]?.samples).toEqual(["très"]);
 });

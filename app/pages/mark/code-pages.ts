@@ -1,5 +1,5 @@
 /** Reads a list's file. Excel saves CSV in the system's code page, which the file does not name, so the teacher does. */
-import { type DecodedText, decodeText } from "../../../engine/index.ts";
+import { type DecodedText, decodeText, isEqual } from "../../../engine/index.ts";
 import { bytesOf } from "../../shared/link/bytes-of.ts";
 import { BYTES_MAX, type ListProblem, readList } from "./list.ts";
 
@@ -35,7 +35,7 @@ export interface Reading {
   /** The code page applies only to the lines that are not valid UTF-8, as in a list that was joined from two files. */
   readonly isMixed: boolean;
   readonly text: string;
-  /** The first names that depend on the choice. */
+  /** The first names that depend on the choice, and any later one that tells it from a similar choice. */
   readonly samples: readonly string[];
 }
 
@@ -60,7 +60,8 @@ function readingsOf(bytes: Uint8Array, utf8Names: ReadonlySet<string>): Reading[
   const invalid = [...lines.keys()].filter((i) => !lines[i]?.isValid);
   const utf8 = [...lines.keys()].filter((i) => lines[i]?.isValid && NOT_ASCII.test(lines[i].text));
   // Parsing a long list in every code page would take seconds. The start has the header, and a link may follow its name.
-  const shown = new Set([[...lines.keys()], invalid, utf8].flatMap((indexes) => indexes.slice(0, EXCERPT_LINES)));
+  const starts = [[...lines.keys()], invalid, utf8].flatMap((indexes) => indexes.slice(0, EXCERPT_LINES));
+  const shown = new Set([...starts, ...firstUses(lines.map(({ line }) => line))]);
   const excerptOf = (text: string): string =>
     text
       .split(/(?<=\n|\r(?!\n))/)
@@ -74,9 +75,29 @@ function readingsOf(bytes: Uint8Array, utf8Names: ReadonlySet<string>): Reading[
       return { codePage, isMixed, text, samples: samplesOf(excerptOf(text), utf8Names) };
     });
   const whole = readAll(false, (codePage) => [decodeText(bytes, codePage)]);
-  if (utf8.length === 0 && whole.length > 0) return whole;
+  if (utf8.length === 0 && whole.length > 0) return shortened(whole);
   const mixed = readAll(true, (codePage) => lines.map((one) => (one.isValid ? one : decodeText(one.line, codePage))));
-  return utf8.length < invalid.length ? [...whole, ...mixed] : [...mixed, ...whole];
+  return shortened(utf8.length < invalid.length ? [...whole, ...mixed] : [...mixed, ...whole]);
+}
+
+/** For each byte outside ASCII, the index of the first line that has it. */
+function firstUses(lines: readonly Uint8Array[]): Iterable<number> {
+  const firsts = new Map<number, number>();
+  for (const [i, line] of lines.entries())
+    for (const byte of line) if (byte > 0x7f && !firsts.has(byte)) firsts.set(byte, i);
+  return firsts.values();
+}
+
+/** Two code pages may agree on the first names, and differ in a later one. */
+function shortened(readings: readonly Reading[]): Reading[] {
+  const startOf = ({ samples }: Reading): string[] => samples.slice(0, SAMPLES_MAX);
+  return readings.map((reading) => {
+    const telling = readings
+      .filter((other) => isEqual(startOf(other), startOf(reading)))
+      .flatMap((other) => reading.samples.find((sample) => !other.samples.includes(sample)) ?? []);
+    const samples = [...new Set([...startOf(reading), ...telling])];
+    return { ...reading, samples: samples.map((sample) => sample.slice(0, SAMPLE_LENGTH_MAX)) };
+  });
 }
 
 /** No code page has a line ending's byte inside a character. */
@@ -94,8 +115,5 @@ function samplesOf(text: string, utf8Names: ReadonlySet<string>): string[] {
   const names =
     typeof list === "string" ? [] : list.entries.map(({ name }) => name).filter((one) => NOT_ASCII.test(one));
   const samples = names.length > 0 ? names : text.split(/[\s,;"]+/).filter((word) => NOT_ASCII.test(word));
-  return [...new Set(samples)]
-    .toSorted((a, b) => Number(utf8Names.has(a)) - Number(utf8Names.has(b)))
-    .slice(0, SAMPLES_MAX)
-    .map((sample) => sample.slice(0, SAMPLE_LENGTH_MAX));
+  return [...new Set(samples)].toSorted((a, b) => Number(utf8Names.has(a)) - Number(utf8Names.has(b)));
 }

@@ -43,7 +43,8 @@ const EN = {
   another: (title: string) => `The link is for another challenge, “${title}”.`,
   earlier: "Made with an earlier version of this challenge, and judged by that version.",
   altered: "Made with an altered copy of this challenge, and judged by yours.",
-  whichCodePage: "This file is not UTF-8, and does not name its encoding. Choose the line whose names are all right.",
+  whichCodePage:
+    "This file is not UTF-8, and does not name its encoding. Choose the line in which every name is spelled correctly.",
   codePages: {
     "Windows-1252": "Western European",
     "Windows-1250": "Central European",
@@ -66,7 +67,7 @@ const EN = {
     "too-large": `The list is larger than ${MEGABYTES_MAX} MB. Keep only the names and links.`,
     "not-text":
       "This is not a text file, or it is UTF-16 without a byte order mark. Save the spreadsheet as CSV UTF-8, or paste its cells.",
-    "no-links": "The list has no links. Each row needs the full address of a solution.",
+    "no-links": "The list has no links. Each row needs the full link of a solution.",
   } satisfies Record<ListProblem, string>,
 };
 

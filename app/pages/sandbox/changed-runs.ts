@@ -9,6 +9,8 @@ export interface ChangedRun extends SavedRun {
   readonly copy: Copy;
   readonly slot: Slot;
   readonly isStack: boolean;
+  /** The number of its commands. */
+  readonly actions: number;
   /** When it was last changed, in milliseconds since 1970. */
   readonly changedAt: number;
   /** The user has closed the offer to continue it. */

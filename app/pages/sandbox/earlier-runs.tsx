@@ -18,6 +18,8 @@ const MESSAGES = defineMessages({
     about: `This browser keeps the last ${CHANGED_RUNS_MAX} runs that you changed, with the console’s passwords masked.`,
     none: "There is none besides the run on screen.",
     slots: { raft: "Raft", etcd: "etcd", labs: "Locks", editor: "Your own lock" },
+    actions: (count: number) => (count === 1 ? "1 action" : `${count} actions`),
+    confirm: (name: string) => `Delete this run? ${name}`,
     open: "Continue",
     remove: "Delete",
     close: "Close",
@@ -30,6 +32,8 @@ const MESSAGES = defineMessages({
     about: `这个浏览器保存你最近改动过的 ${CHANGED_RUNS_MAX} 次运行，控制台里的密码已遮盖。`,
     none: "除了屏幕上的运行，没有别的运行。",
     slots: { raft: "Raft", etcd: "etcd", labs: "锁", editor: "你自己的锁" },
+    actions: (count) => `${count} 个操作`,
+    confirm: (name) => `删除这次运行？${name}`,
     open: "继续",
     remove: "删除",
     close: "关闭",
@@ -52,17 +56,19 @@ export default function EarlierRuns() {
   return (
     <>
       {latest && (
-        <Notice onClose={decline}>
-          <span className={css["offer"]}>
-            {messages.offer(timeOf(latest))}
-            <Button onClick={() => void session.continueRun(latest)}>{messages.resume}</Button>
-            {others.length > 0 && (
-              <Button look="quiet" onClick={() => useEarlierRuns.setState({ isListOpen: true })}>
-                {messages.others(others.length)}
-              </Button>
-            )}
-          </span>
-        </Notice>
+        <div className={css["place"]}>
+          <Notice onClose={decline}>
+            <span className={css["offer"]}>
+              {messages.offer(timeOf(latest))}
+              <Button onClick={() => void session.continueRun(latest)}>{messages.resume}</Button>
+              {others.length > 0 && (
+                <Button look="quiet" onClick={() => useEarlierRuns.setState({ isListOpen: true })}>
+                  {messages.others(others.length)}
+                </Button>
+              )}
+            </span>
+          </Notice>
+        </div>
       )}
       {isListOpen && <List />}
     </>
@@ -72,7 +78,8 @@ export default function EarlierRuns() {
 function List() {
   const [messages, session, timeOf] = [useMessages(MESSAGES), useSession(), useTimeOf()];
   const [runs, setRuns] = useState(() => session.earlierRuns());
-  const remove = (run: ChangedRun): void => {
+  const remove = (run: ChangedRun, name: string): void => {
+    if (!confirm(messages.confirm(name))) return;
     deleteChangedRun(run);
     setRuns(session.earlierRuns());
     useEarlierRuns.setState(({ offered }) => ({ offered: offered.filter(({ copy }) => copy.id !== run.copy.id) }));
@@ -88,14 +95,14 @@ function List() {
       </p>
       <ul className={css["list"]}>
         {runs.map((run) => {
-          const name = `${messages.slots[run.slot]}, ${timeOf(run)}`;
+          const name = `${messages.slots[run.slot]}, ${messages.actions(run.actions)}, ${timeOf(run)}`;
           return (
             <li key={run.copy.id}>
               <span>{name}</span>
               <Button aria-label={`${messages.open}: ${name}`} onClick={() => void session.continueRun(run)}>
                 {messages.open}
               </Button>
-              <Button look="quiet" aria-label={`${messages.remove}: ${name}`} onClick={() => remove(run)}>
+              <Button look="quiet" aria-label={`${messages.remove}: ${name}`} onClick={() => remove(run, name)}>
                 {messages.remove}
               </Button>
             </li>

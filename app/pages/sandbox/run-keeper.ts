@@ -117,7 +117,7 @@ export class RunKeeper {
   #store(kept: Kept, save: Save, recording: RunRecording): void {
     const isMasked = recording !== save.recording;
     const run = { ...savedRunOf(kept, save, recording), ...(isMasked && { hasMasks: true }) };
-    const changed = { ...run, slot: save.slot, isStack: showsStack(save.state) };
+    const changed = { ...run, slot: save.slot, isStack: showsStack(save.state), actions: recording.commands.length };
     const copy = kept.isChanged ? storeChangedRun(changed, branchesSignatureOf(recording), kept.copy) : undefined;
     kept.copy = copy ?? kept.copy;
     for (const place of save.places) storeRun(place, { ...run, copy: kept.copy });
@@ -143,5 +143,7 @@ function savedRunOf(
 ): SavedRun {
   const hash = recording === real ? state.hash : recording.hash;
   const file = runFileOf({ ...recording, at: state.view.at, n: state.view.n, hash, view });
-  return { key, file, playing: state.playing, copy, isChanged, hasMasks };
+  const isRewound = recording.commands.some(({ n, at }) => n > state.view.n && at <= state.headAt);
+  const headAt = isRewound ? state.headAt : undefined;
+  return { key, file, playing: state.playing, headAt, copy, isChanged, hasMasks };
 }

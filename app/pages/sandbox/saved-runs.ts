@@ -32,6 +32,8 @@ export interface SavedRun {
   readonly key: string;
   readonly file: string;
   readonly playing: boolean;
+  /** The end of the timeline, if the user has gone back to before a command. */
+  readonly headAt?: number | undefined;
   /** The user has changed the run, which therefore also has a copy in `localStorage`. */
   readonly isChanged?: boolean | undefined;
   readonly copy?: Copy | undefined;

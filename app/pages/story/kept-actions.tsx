@@ -3,7 +3,6 @@ import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { KeptWork } from "../../shared/kept-work.ts";
-import { removeStored } from "../../shared/storage.ts";
 import { useKeptNotice } from "./kept-notice.ts";
 import { parsePlace, type Place } from "./stored-place.ts";
 
@@ -12,13 +11,14 @@ const MESSAGES = defineMessages({
     earlier: "Your actions from an earlier visit are saved.",
     resume: "Continue with them",
     discard: "Discard them",
-    notSaved: "Your actions are not saved, because this browser’s storage is full or unavailable.",
+    notSaved:
+      "Your actions are not saved, because this browser’s storage is full or blocked. To keep them, save the run as a file from Share.",
   },
   zh: {
     earlier: "你上次的操作已保存。",
     resume: "从那里继续",
     discard: "丢弃",
-    notSaved: "你的操作没有保存，因为浏览器的存储已满或不可用。",
+    notSaved: "你的操作没有保存，因为浏览器的存储已满或不可用。如需保留，请在“分享”里把运行保存为文件。",
   },
 });
 
@@ -34,9 +34,10 @@ export function keepActions(
 ): (place: unknown) => void {
   const kept = new KeptWork(key, parsePlace);
   kept.show(parsePlace(shown));
-  const discard = (): void => {
-    removeStored("localStorage", key);
-    useKeptNotice.setState({ notice: null });
+  /** The actions of an even earlier visit are then offered. */
+  const discard = (place: Place): void => {
+    kept.show(place);
+    save(undefined);
   };
   const resume = async (place: Place): Promise<void> => {
     await goTo(place);
@@ -47,7 +48,7 @@ export function keepActions(
     kept.save(now);
   };
   let last: Place | undefined;
-  return (stored) => {
+  const save = (stored: unknown): void => {
     const place = parsePlace(stored);
     last = place?.actions.length ? place : undefined;
     const isSaved = kept.save(last);
@@ -55,11 +56,12 @@ export function keepActions(
     const offer = earlier && (
       <Offer
         onResume={() => void resume(earlier).catch((error: unknown) => player.reportError(error))}
-        onDiscard={discard}
+        onDiscard={() => discard(earlier)}
       />
     );
     useKeptNotice.setState({ notice: isSaved ? offer : <NotSaved /> });
   };
+  return save;
 }
 
 function Offer({ onResume, onDiscard }: { readonly onResume: () => void; readonly onDiscard: () => void }) {

@@ -44,7 +44,7 @@ const EN = {
     place.line === 0 ? message : `${capitalized(lineEn(place))}: ${message}`,
   lastGood: "The last good run stays.",
   fixedWork: "The section has a fixed length. With work() in it, the search also tries long holds.",
-  notSaved: "Your draft is not saved, because this browser’s storage is full or unavailable.",
+  notSaved: "Your draft is not saved, because this browser’s storage is full or blocked.",
   download: "Download it as a file",
   hint: "Click a line’s number to set a breakpoint. Each edit runs the program again.",
   verdicts: "Verdicts",

@@ -13,6 +13,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { isFastSpeed, type Speed } from "../../../shared/speed.ts";
 import { Button } from "../../../shared/ui/button.tsx";
+import { setUnsaved } from "../../../shared/unsaved.ts";
 import css from "../panels/etcd/console.module.css";
 import { ETCD_MESSAGES } from "../panels/etcd/messages.ts";
 import type { ConsoleControls } from "../panels/etcd/use-console.ts";
@@ -65,8 +66,11 @@ export function Prompt({ console, memory, name = "", otherName, offered = "", st
   /** The completions, or the reason that a line was rejected. */
   const [hints, setHints] = useState<readonly string[]>([]);
 
+  const onTyped = useUnsentLine(typed);
+
   const change = (to: string): void => {
     setDraft(id, to);
+    onTyped(to);
     setHints([]);
   };
   /** A line that was pasted and then entered comes from an article, like a block. */
@@ -173,6 +177,23 @@ export function Prompt({ console, memory, name = "", otherName, offered = "", st
       )}
     </>
   );
+}
+
+/**
+ * A line that has not run may hold a password, so it is not stored, and the browser asks before the user leaves. An embed
+ * never holds up its host page.
+ *
+ * @returns a function that takes the user's text, since the page offers lines too
+ */
+function useUnsentLine(shown: string): (typed: string) => void {
+  const [typed, setTyped] = useState("");
+  const isUnsent = shown === typed && typed.trim() !== "";
+  useEffect(() => {
+    const line = Symbol("line");
+    setUnsaved(line, isUnsent && window.parent === window);
+    return () => setUnsaved(line, false);
+  }, [isUnsent]);
+  return setTyped;
 }
 
 /** Lines wait because every terminal is busy. They run by themselves once a command has ended. */

@@ -14,7 +14,7 @@ export const LOGS_MESSAGES = defineMessages({
     help: "Type one line for each member: an optional label, and the terms of its entries. [] or a label alone is an empty log.",
     start: "Start from these logs",
     earlier: "Continue an earlier table",
-    notSaved: "This table is not saved, because this browser’s storage is full or unavailable.",
+    notSaved: "This table is not saved, because this browser’s storage is full or blocked. Copy it before you leave.",
     figure7: "Fill in Figure 7",
     read: (members: number, majority: number, term: number) =>
       `${members === 1 ? "1 member" : `${members} members`}, so a majority is ${majority}. The run starts in term ${term}, and replaces the current one.`,
@@ -103,7 +103,7 @@ export const LOGS_MESSAGES = defineMessages({
     help: "每个成员一行：先写标签（可省略），再写各条目的任期。[] 或只写标签表示空日志。",
     start: "从这些日志开始",
     earlier: "继续之前的表格",
-    notSaved: "表格没有保存，因为浏览器的存储已满或不可用。",
+    notSaved: "表格没有保存，因为浏览器的存储已满或不可用。离开前请先复制。",
     figure7: "填入图 7",
     read: (members, majority, term) =>
       `${members} 个成员，所以多数派是 ${majority} 个。运行从任期 ${term} 开始，并替换当前的运行。`,
