@@ -12,7 +12,7 @@ test("a reader's fault survives the tab, and a new tab offers to continue with i
   const second = await context.newPage();
   await second.goto(`${lesson}&scene=3`);
   await second.getByRole("button", { name: /^n3: / }).click();
-  await expect.poll(() => second.evaluate(() => JSON.stringify(localStorage))).toContain("n3");
+  await expect.poll(() => second.evaluate(() => JSON.stringify(localStorage))).toMatch(/process\W+n3/);
   await second.close();
 
   const next = await context.newPage();

@@ -147,7 +147,7 @@ test("a rewound run keeps its timeline, and a line that is not entered makes the
   expect(await asks()).toBe(false);
   await page.locator("#console-line").fill("put half");
   await expect.poll(asks).toBe(true);
-  await enter(page, "put half typed", /typed\s*OK/);
+  await enter(page, "put half typed", "put half typed");
   await expect.poll(asks).toBe(false);
 });
 

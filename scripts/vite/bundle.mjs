@@ -47,7 +47,8 @@ export async function bundleChunks(entries, platform, { shipped = true, plugins 
           codeSplitting: Object.keys(entries).length > 1,
           entryFileNames: "[name].mjs",
           chunkFileNames: "chunks/[name].mjs",
-          comments: { jsdoc: false },
+          // No later step bundles this output, so hints such as `@__PURE__` have no reader.
+          comments: { jsdoc: false, annotation: false },
           // Each worker keeps copies of its source, and a single wide character would double their size.
           ...(platform === "browser" &&
             shipped && {

@@ -11,7 +11,7 @@ import { useEarlierRuns, useSession } from "./session.ts";
 
 const MESSAGES = defineMessages({
   en: {
-    offer: (time: string) => `The run that you last changed here (${time}) is saved.`,
+    offer: (time: string) => `Your run of ${time} is saved.`,
     resume: "Continue it",
     others: (count: number) => (count === 1 ? "1 more" : `${count} more`),
     title: "Earlier runs",
@@ -25,7 +25,7 @@ const MESSAGES = defineMessages({
     close: "Close",
   },
   zh: {
-    offer: (time) => `你上次在这里改动过的运行（${time}）已保存。`,
+    offer: (time) => `你在 ${time} 的运行已保存。`,
     resume: "继续它",
     others: (count) => `另有 ${count} 个`,
     title: "之前的运行",
@@ -41,7 +41,7 @@ const MESSAGES = defineMessages({
 });
 
 function useTimeOf(): (run: ChangedRun) => string {
-  const format = new Intl.DateTimeFormat(useLang(), { dateStyle: "medium", timeStyle: "medium" });
+  const format = new Intl.DateTimeFormat(useLang(), { dateStyle: "medium", timeStyle: "short" });
   return ({ changedAt }) => format.format(changedAt);
 }
 
@@ -56,7 +56,7 @@ export default function EarlierRuns() {
   return (
     <>
       {latest && (
-        <div className={css["place"]}>
+        <div data-aside="">
           <Notice onClose={decline}>
             <span className={css["offer"]}>
               {messages.offer(timeOf(latest))}
