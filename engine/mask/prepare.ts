@@ -24,7 +24,7 @@ const QUOTED_MIN = 8;
  * positions, and the run gets its new hash.
  */
 export function prepareRun<Run extends RunToShare>(registry: SystemRegistry, run: Run): Prepared<Run> {
-  const { run: masked, sources, passwords } = withMasks(registry, run);
+  const { run: masked, sources, passwords } = replaceSecrets(registry, run);
   if (sources.length === 0) return { ok: true, run, masked: [] };
   const reals = branchesOf(run);
   // A load test's run is long, and needs no comparison.
@@ -55,7 +55,7 @@ const isSureToBeAlike = ({ spec, commands }: SpecifiedBranch): boolean =>
 
 /** Whether `prepareRun` has anything to mask. It is quicker, because it compares no runs. */
 export const hasSecrets = (registry: SystemRegistry, run: RunToShare): boolean =>
-  withMasks(registry, run).sources.length > 0;
+  replaceSecrets(registry, run).sources.length > 0;
 
 interface Masked<Run> {
   readonly run: Run;
@@ -64,7 +64,7 @@ interface Masked<Run> {
   readonly passwords: readonly string[];
 }
 
-function withMasks<Run extends RunToShare>(registry: SystemRegistry, run: Run): Masked<Run> {
+function replaceSecrets<Run extends RunToShare>(registry: SystemRegistry, run: Run): Masked<Run> {
   if (!mayHaveSecrets(run)) return { run, sources: [], passwords: [] };
   const branches = branchesOf(run);
   const logs = branches.map(({ commands }) => commands);

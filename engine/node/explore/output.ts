@@ -65,9 +65,8 @@ export class Output {
 
   get lastLine(): string | undefined {
     const kept = this.#kept;
-    return plainLines(this.#secrets.redact(kept.length > SEARCHED ? afterFirstLine(kept.slice(-SEARCHED)) : kept)).at(
-      -1,
-    );
+    const end = kept.length > SEARCHED ? afterFirstLine(kept.slice(-SEARCHED)) : kept;
+    return plainLines(this.#secrets.redact(end)).at(-1);
   }
 
   /** The last lines that are not empty, without colours or other control characters. */

@@ -98,13 +98,8 @@ export class SearchSession {
     if (this.#settings.flags.strict === false)
       return this.#warn("no two clients competed for a key in any run, so this search did not test a lock");
     const tried = new Set(findings.results.map(({ planned }) => planned));
-    if (
-      !(await this.#competesUnder(
-        all.filter((planned) => !tried.has(planned)),
-        explorer,
-      ))
-    )
-      this.stop(NO_COMPETITION);
+    const leftOut = all.filter((planned) => !tried.has(planned));
+    if (!(await this.#competesUnder(leftOut, explorer))) this.stop(NO_COMPETITION);
   }
 
   /** `--shard` and `--max-runs` may have left out the only faults under which the clients meet. */
