@@ -29,8 +29,6 @@ export interface EtcdOptions {
   readonly onCall?: (call: Call) => void;
   /** Called for each injected fault. `onEvent` receives these too. */
   onFault?: (injection: Injection) => void;
-  /** Alias of `onFault`. */
-  readonly onStrike?: (injection: Injection) => void;
 }
 
 export interface Timed {
@@ -108,18 +106,10 @@ export type RunEvent =
   | NextWriteEvent
   | (Timed & { readonly type: "warning"; readonly message: string });
 
-export interface Injection extends Omit<FaultEvent, "type"> {
-  /** Alias of `targets`. */
-  readonly struck: readonly string[];
-}
-
-/** Alias of `Injection`. */
-export type Strike = Injection;
+export type Injection = Omit<FaultEvent, "type">;
 
 export interface LockLoss extends Omit<LockEvent, "type"> {
   readonly cause: LossCause;
-  /** Alias of `client`. */
-  readonly name: string;
 }
 
 export interface Etcd {
@@ -136,8 +126,6 @@ export interface Etcd {
    * kill is not a descendant of this process.
    */
   inject(fault: string, withinMs?: number): Promise<Injection>;
-  /** Alias of `inject`. */
-  strike(fault: string, withinMs?: number): Promise<Injection>;
   /** Waits for a condition such as "there is a leader". Rejects after `withinMs` (30,000). */
   until(condition: string, withinMs?: number): Promise<void>;
   /** Resumes every paused client, and closes the ports. */
@@ -174,12 +162,6 @@ export interface Report {
   runFile(options?: { readonly masked?: boolean }): string;
   /** The run as a link to the given Lockstep page, or null if it is too large for a link. It masks as `runFile` does. */
   link(page: string, options?: { readonly masked?: boolean }): string | null;
-  /** Alias of `violation`. */
-  readonly broken: string | null;
-  /** Alias of `injected`. */
-  readonly strikes: readonly Injection[];
-  /** Alias of `untriggered`. */
-  readonly unstruck: readonly string[];
 }
 
 /** Resolves when the cluster has a leader. The cluster runs in the calling thread, which must not block on it. */

@@ -8,7 +8,7 @@ export type { ForkComparison } from "./story/compare-branches.ts";
 export { type FilledTable, filledTable } from "./story/outcome-table.ts";
 export * from "./story/pace.ts";
 export * from "./story/time-scale.ts";
-export * from "./story/story-data.ts";
+export * from "./story/story.ts";
 export * from "./story/views-replay.ts";
 export * from "./story/turn.ts";
 export type * from "./story/protocol-replay.ts";

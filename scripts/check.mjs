@@ -24,8 +24,7 @@ const STEPS = {
 
 /** @param {string[]} args */
 export async function main(args) {
-  // The flag changes nothing, and is accepted because released instructions name it.
-  parseFlags({ args, options: { "no-tests": { type: "boolean" } } }, "Usage: npm run check");
+  parseFlags({ args }, "Usage: npm run check");
   const failed = (await Promise.all(Object.entries(STEPS).map(runStep))).flat();
   if (failed.length === 0) return;
   console.log(`\nFailed: ${failed.join(", ")}`);

@@ -76,9 +76,6 @@ interface Greeting {
 /** What `mount` has learned from an image in `player/`. It is `blocked` if the page's policy forbids that image. */
 type Probe = "found" | "missing" | "blocked";
 
-/** Older names, kept for compatibility. */
-export type { MountOptions as Placing, StageMethods as Verbs };
-
 /** The default site: the script tag's URL, or else the page's folder. A data: URL has no folder. */
 export const SITE =
   (globalThis.document?.currentScript as HTMLScriptElement | null)?.src?.replace(/^data:.*/s, "") ?? "";

@@ -5,8 +5,6 @@
 import type { StageCommand } from "./command.ts";
 
 export type { StageCommand };
-/** @deprecated Use `StageCommand`. */
-export type Command = StageCommand;
 
 export const VERSION = 1;
 
@@ -18,7 +16,7 @@ export type Mark =
   number | "start" | "end" | "poster" | "overlap" | "verdict" | `${"scene" | "step"}:${number}${"" | "+"}`;
 
 export interface Settings {
-  /** "deserved" is an older name for "auto". */
+  /** Stored links and embeds may say "deserved" for "auto". */
   readonly speed?: 0.001 | 0.01 | 0.0333 | 0.1 | 1 | 10 | "max" | "auto" | "deserved";
   readonly theme?: "auto" | "light" | "dark";
   readonly lang?: string;
@@ -155,14 +153,9 @@ export interface StageEventMap {
   readonly unloaded: object;
 }
 
-/** @deprecated Use `StageEventMap`. */
-export type Events = StageEventMap;
-
 export type StageEvent = {
   [Type in keyof StageEventMap]: { readonly type: Type } & StageEventMap[Type];
 }[keyof StageEventMap];
-/** An older name, kept for compatibility. */
-export type { StageEvent as News };
 export type EventOf<Type extends keyof StageEventMap> = { readonly type: Type } & StageEventMap[Type] & Position;
 
 export type Answer = { readonly id: number | string | null } & (

@@ -1,5 +1,4 @@
 /** Released names that can be checked without a build. */
-import { existsSync } from "node:fs";
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { readOptions } from "../../app/pages/embed/options.ts";
@@ -17,17 +16,8 @@ import { COMMANDS } from "../../engine/sim/commands/table.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { range } from "../../engine/story/controls/control.ts";
 import { CONTROLS } from "../../engine/story/controls/index.ts";
-import manifest from "../../package.json";
 import { RUN_FILES } from "../links/corpus.ts";
-import { COMMAND_TYPES, linesOf, LOCK_FOLDERS, PROGRAM_IDS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
-
-// The type check fails if a documented type moves.
-export type { Lock } from "../../engine/labs/lock.ts";
-export type { Program } from "../../engine/labs/program.ts";
-export type { WorkLocals } from "../../engine/labs/steps/work.ts";
-export type { LabStory } from "../../engine/labs/story.ts";
-export type { Story } from "../../engine/story/story.ts";
-export type { RedisRequest } from "../../engine/systems/redis/driver.ts";
+import { COMMAND_TYPES, linesOf, PROGRAM_IDS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
 
 const missing = (released: readonly string[], current: readonly string[]) =>
   released.filter((name) => !current.includes(name));
@@ -84,14 +74,6 @@ it("the facts of a challenge's goals", () => {
   }).flatMap(([names, fields]) => words(names).map((is) => ({ is, ...fields })));
   const schema = factSchema(["n1", "c1"]);
   expect(facts.filter((fact) => !v.is(schema, fact))).toEqual([]);
-});
-
-it("npm scripts", () => {
-  const released =
-    "start build picture sim conformance mutants test test:long check golden bench e2e format types lint";
-  expect(
-    missing([...words(released), "prepare", "prepack", "test:full", "screenshots"], Object.keys(manifest.scripts)),
-  ).toEqual([]);
 });
 
 describe("URL parameters", () => {
@@ -206,33 +188,4 @@ it("every field of a story file, at its documented limit", async () => {
       ok: true,
       value: { story: given },
     });
-});
-
-describe("documented source paths", () => {
-  it.each([
-    ["base/units.ts", "MILLION"],
-    ["sim/process.ts", "predates"],
-    ["labs/stories/parts.ts", "A B C at who seconds fairLab redisLab"],
-    ["base/units.ts", "SECOND MS"],
-    ["labs/program.ts", "anyProgram hexId NEW_LOCALS"],
-    ["labs/steps/work.ts", "believing NO_WORK workSteps"],
-    ["systems/redis/driver.ts", "valueOf"],
-    ["labs/locks/redis-token/truth.ts", "truth"],
-    ["scenario/run-file.ts", "runFileOf"],
-    ["scenario/retell.ts", "retell"],
-  ])("engine/%s exports %s", async (path, names) => {
-    const module = await import(/* @vite-ignore */ `../../engine/${path}`);
-    expect(missing(words(names), Object.keys(module))).toEqual([]);
-  });
-
-  it("extension points", () => {
-    const paths = [
-      ...["source-paths-9.txt", "source-paths-10.txt"].flatMap(linesOf),
-      ...LOCK_FOLDERS.map((lock) => `engine/labs/locks/${lock}`),
-      ...words("en-labs zh-labs en-rest zh").map((name) => `app/i18n/${name}.ts`),
-      ...words(`engine/labs/stories/index.ts engine/scenario/stories engine/story/scripts engine/sim/commands
-        engine/systems/all app/scene/member-menu.tsx app/panels/etcd/member-figures.ts`),
-    ];
-    expect(paths.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
-  });
 });

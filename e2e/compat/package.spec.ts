@@ -1,4 +1,4 @@
-/** Released exports, types and command-line flags. */
+/** The documented exports, types and command-line flags. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { run, runPackage, TOOLS } from "../../scripts/lib/process.mjs";
@@ -20,52 +20,49 @@ for (const [specifier, names] of Object.entries({
 
 const FIELDS = {
   EtcdOptions:
-    "seed members ports tls release faults onStrike allowedHosts onEvent onCall onFault quotaBytes maxRequestBytes maxTxnOps",
-  Etcd: "endpoints env leader strike until stop inject",
-  Report: `broken strikes unstruck lost isFull hash runFile link clients injected untriggered stuck staleWrites events
+    "seed members ports tls release faults allowedHosts onEvent onCall onFault quotaBytes maxRequestBytes maxTxnOps",
+  Etcd: "endpoints env leader until stop inject",
+  Report: `lost isFull hash runFile link clients injected untriggered stuck staleWrites events
     invariants violation lag`,
   Injection: "time seconds fault targets",
   Call: "time seconds client method key isWrite ttl lock connection",
-  LockLoss: "client lock cause by held name",
+  LockLoss: "client lock cause by held",
   ExpiryEvent: "type time seconds client keys revision",
   NextWriteEvent: "type time seconds client key after",
   MountOptions: "site story s src at until start show act size keys lang theme control value challenge",
   StoryProps: "site story src onlockstep-step",
-  Strike: "seconds fault struck",
   Position: "at step playing event",
   Refusal: "rule figures",
-  Events: "playing tick",
-  'Events["ready"]': "version title steps marks endsAt",
-  'Events["control"]': "name value values tone says",
-  'Events["title"]': "title",
-  'Events["height"]': "px",
-  'Record<Events["paused"]["why"], 0>': "end asked scene turn until rule hidden crowded",
-  'Events["step"]': "n of title caption",
-  'Events["leader"]': "id term",
-  'Events["lock"]': "holds believes",
-  'Events["overlap"]': "who",
-  'Events["committed"]': "index value",
-  'Events["rule-broken"]': "rule why",
-  'Events["verdict"]': "says",
-  'Events["acted"]': "command by",
-  'Events["key"]': "key keyCode",
-  'Events["page"]': "address",
-  'Events["failed"]': "why",
+  StageEventMap: "playing tick",
+  'StageEventMap["ready"]': "version title steps marks endsAt",
+  'StageEventMap["control"]': "name value values tone says",
+  'StageEventMap["title"]': "title",
+  'StageEventMap["height"]': "px",
+  'Record<StageEventMap["paused"]["why"], 0>': "end asked scene turn until rule hidden crowded",
+  'StageEventMap["step"]': "n of title caption",
+  'StageEventMap["leader"]': "id term",
+  'StageEventMap["lock"]': "holds believes",
+  'StageEventMap["overlap"]': "who",
+  'StageEventMap["committed"]': "index value",
+  'StageEventMap["rule-broken"]': "rule why",
+  'StageEventMap["verdict"]': "says",
+  'StageEventMap["acted"]': "command by",
+  'StageEventMap["key"]': "key keyCode",
+  'StageEventMap["page"]': "address",
+  'StageEventMap["failed"]': "why",
 };
 
-test("a program that uses every released type still compiles", async () => {
+test("a program that uses every documented type still compiles", async () => {
   const source = `
-    import type { Stage, Verbs, Placing, Options, Settings, Mark, Request, Position } from "lockstep/embed";
-    import type { Refusal, Events, EventOf, News, Answer, Command } from "lockstep/embed";
+    import type { Stage, Options, Settings, Mark, Request, Position } from "lockstep/embed";
+    import type { Refusal, EventOf, Answer } from "lockstep/embed";
     import type { StageMethods, MountOptions, StageEvent, StageCommand, StageEventMap } from "lockstep/embed";
     import type { StoryElement } from "lockstep/embed/element";
     import type { Deck } from "lockstep/embed/reveal";
-    import type { EtcdOptions, Etcd, Strike, Report } from "lockstep/etcd";
+    import type { EtcdOptions, Etcd, Report } from "lockstep/etcd";
     import type { Call, Injection, LockLoss, ExpiryEvent, NextWriteEvent, RunEvent } from "lockstep/etcd";
     import type { Signal, Token } from "lockstep/lab";
-    import type { StoryProps } from "lockstep/embed/react";
-    const toNewNames = (command: Command, events: Events): [StageCommand, StageEventMap] => [command, events];
-    const toOldNames = (command: StageCommand, events: StageEventMap): [Command, Events] => [command, events];`;
+    import type { StoryProps } from "lockstep/embed/react";`;
   const uses = Object.entries(FIELDS).map(
     ([type, names]) => `${JSON.stringify(words(names))} satisfies (keyof ${type})[];`,
   );

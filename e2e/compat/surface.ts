@@ -1,7 +1,4 @@
-/**
- * The public names of releases bf6303c, ed932499, 28134202 and 2c5ae4ac. Users' programs depend on them, so nothing is
- * removed or renamed in this folder: a renamed name keeps its old form as an alias.
- */
+/** Ids and paths that published URLs, embeds and stored runs contain. None may be removed or renamed. */
 import { readFileSync } from "node:fs";
 
 export const words = (text: string): string[] => text.trim().split(/\s+/);
@@ -43,11 +40,6 @@ export const COMMAND_TYPES = words(`
   crash restart pause resume spawn retire panic write read console hold-back step-client fence partition cut mend
   heal network link disk wipe corrupt clock hold release drop duplicate transfer snapshot settings membership
   outside
-`);
-
-export const LOCK_FOLDERS = words(`
-  by-hand etcd-election etcd-fair etcd-mutex etcd-service etcd-txn etcd-uses kube-lease optimistic pg-advisory
-  pg-row pg-table pg-version redis-timestamp redis-token redisson redlock zookeeper
 `);
 
 /** Embeds and talks address scenes by number. */

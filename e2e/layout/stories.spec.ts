@@ -5,7 +5,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
-import type { StoryScript } from "../../engine/story/story-data.ts";
+import type { StoryScript } from "../../engine/story/story.ts";
 import { expect, test } from "../harness.ts";
 import { nextButton, openScenes, sceneOf } from "../lesson.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";

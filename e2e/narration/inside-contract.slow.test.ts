@@ -14,7 +14,7 @@ import { recordReplay } from "../../engine/story/record-replay.ts";
 import { runPlot } from "../../engine/story/run-plot.ts";
 import { MEMBER_RESTART } from "../../engine/story/scripts/etcd/member-restart.ts";
 import { ONE_PUT } from "../../engine/story/scripts/etcd/one-put.ts";
-import type { Plot } from "../../engine/story/story-data.ts";
+import type { Plot } from "../../engine/story/story.ts";
 import { type TrueMember, Truth } from "./stack/truth.ts";
 
 const withOutage = (process: typeof N1, crashMs: number): Plot => ({

@@ -7,7 +7,7 @@ import type { TraceEvent } from "../sim/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
 import { runPlot } from "../story/run-plot.ts";
 import type { RecordedAction } from "../story/replay.ts";
-import { plotOf } from "../story/story-data.ts";
+import { plotOf } from "../story/story.ts";
 import { ChartBuilder } from "./builder.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
 

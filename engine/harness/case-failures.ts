@@ -1,11 +1,11 @@
 /** Runs a story or case to find out how its program fails, and under which row of the report card that belongs. */
 import { goalOf, isLock } from "../labs/catalog.ts";
 import { chosenRelease } from "../labs/config.ts";
-import type { LabCase, StoryAction } from "../labs/story-data.ts";
+import type { LabCase, StoryAction } from "../labs/story.ts";
 import type { CaseOutcome, StoryEnding } from "../story/outcome/outcome.ts";
 import { outcomeOf } from "../story/outcome/run.ts";
 import type { ReplaySource } from "../story/solved.ts";
-import type { Story } from "../story/story-data.ts";
+import type { Story } from "../story/story.ts";
 import type { LabClientView } from "../trace/lab-view.ts";
 import { scenarioOf } from "../verify/lab-case.ts";
 import { run } from "../verify/run.ts";

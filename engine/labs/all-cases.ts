@@ -1,11 +1,6 @@
 /** All lock cases, in the order in which the UI lists them. */
-import { LAB_CASE_ALIASES, standardize } from "../base/aliases.ts";
 import { sortByLockRank } from "./catalog.ts";
 import { FOUND } from "./generated/stories.ts";
-import { OTHER_STORIES } from "./stories/index.ts";
-import type { LabCase } from "./story-data.ts";
+import type { LabCase } from "./story.ts";
 
-export const LAB_CASES: readonly LabCase[] = standardize(
-  [...sortByLockRank(FOUND).flat(), ...OTHER_STORIES],
-  LAB_CASE_ALIASES,
-);
+export const LAB_CASES: readonly LabCase[] = sortByLockRank(FOUND).flat();

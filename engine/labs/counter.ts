@@ -5,7 +5,7 @@
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { COUNTER_STEPS, WORK_STEPS } from "./lock.ts";
-import { type AnyProgram, anyProgram, type ProgramDefinition, type ProgramStep } from "./program.ts";
+import { type AnyProgram, anyProgram, type Program, type ProgramStep } from "./program.ts";
 import type { WorkLocals } from "./steps/work.ts";
 
 interface CounterLocals extends WorkLocals {
@@ -23,7 +23,7 @@ function endOfIncrement({ believesSince, params, written }: WorkLocals): Micros 
 
 /** The program's own steps still decide when its deadline has passed, and where it goes after its work. */
 export function withCounter(program: AnyProgram): AnyProgram {
-  const base = program as unknown as ProgramDefinition<CounterLocals, object>;
+  const base = program as unknown as Program<CounterLocals, object>;
   const { work, check, write } = WORK_STEPS;
   const { read, compute } = COUNTER_STEPS;
   const own = (label: string): Step => present(base.steps[label], `step ${label} of ${base.id}`);

@@ -5,7 +5,7 @@ import { listingOf } from "../../app/views/live/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
 import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
-import type { LabCase } from "./story-data.ts";
+import type { LabCase } from "./story.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 
 const WAITS = ["not-started", "acquiring", "waiting"];

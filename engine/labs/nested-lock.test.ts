@@ -5,7 +5,7 @@ import { runLabCase } from "../verify/lab-case.ts";
 import type { LabSystem } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
 import { A, at, B, labOf, who } from "./stories/parts.ts";
-import type { StoryStep } from "./story-data.ts";
+import type { StoryStep } from "./story.ts";
 
 function runVariant(system: LabSystem, variant: string, own: Partial<LockParams>, steps: readonly StoryStep[] = []) {
   const params = { ttl: 20 * SECOND, work: 2 * SECOND, beatFirst: SECOND, beatEvery: SECOND };

@@ -11,7 +11,7 @@ import {
   type AnyProgram,
   type CommonLocals,
   type Label,
-  type ProgramDefinition,
+  type Program,
   type ProgramStep,
   type StepContext,
   type StepTransition,
@@ -26,7 +26,7 @@ interface NestedLocals extends CommonLocals {
   readonly hasAsked: boolean;
 }
 
-type BaseProgram = ProgramDefinition<WorkLocals, object> & { readonly work: Label };
+type BaseProgram = Program<WorkLocals, object> & { readonly work: Label };
 
 /** The prefix for the names of the second mutex's threads. */
 const SECOND_PREFIX = "second ";

@@ -7,7 +7,6 @@
  *
  * Several threads (such as the main thread and a heartbeat) share the locals.
  */
-import { PROGRAM_ALIASES, standardize } from "../base/aliases.ts";
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
@@ -119,7 +118,7 @@ export interface ProgramStep<L, Request> {
 }
 
 /** A program as the engine sees it, with standard field names only. */
-export interface ProgramDefinition<L extends CommonLocals, Request> {
+export interface Program<L extends CommonLocals, Request> {
   readonly id: string;
   /** The first step of each thread. Only `main` starts automatically. */
   readonly threads: Readonly<Record<string, Label>> & { readonly main: Label };
@@ -145,19 +144,11 @@ export interface ProgramDefinition<L extends CommonLocals, Request> {
   readonly variables: (locals: L) => Readonly<Record<string, string | null>>;
 }
 
-interface DeprecatedProgram<L extends CommonLocals, Request> extends Omit<ProgramDefinition<L, Request>, "variables"> {
-  /** @deprecated Use `variables`. */
-  readonly knows: ProgramDefinition<L, Request>["variables"];
-}
-
-/** A program as a lock's folder declares it. */
-export type Program<L extends CommonLocals, Request> = ProgramDefinition<L, Request> | DeprecatedProgram<L, Request>;
-
-export type AnyProgram = ProgramDefinition<CommonLocals, object>;
+export type AnyProgram = Program<CommonLocals, object>;
 
 /** Erases a program's types. This is safe because the interpreter only passes a program its own locals. */
 export function anyProgram<L extends CommonLocals, Request extends object>(program: Program<L, Request>): AnyProgram {
-  return standardize(program, PROGRAM_ALIASES);
+  return program as unknown as AnyProgram;
 }
 
 /**

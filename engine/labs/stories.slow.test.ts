@@ -9,7 +9,7 @@ import { DECLARED } from "./catalog.ts";
 import { longLease } from "./locks/etcd-fair/stories/leaders.ts";
 import { cancelled } from "./locks/etcd-service/stories/cancelled.ts";
 import { inLockstep } from "./locks/optimistic/stories/basics.ts";
-import type { LabCase } from "./story-data.ts";
+import type { LabCase } from "./story.ts";
 
 const storyOf = (id: string): LabCase => LAB_CASES.find((story) => story.id === id) as LabCase;
 const variableOf = (view: LabView, id: string, name: string): string | undefined =>

@@ -5,7 +5,7 @@ import { LAB_CASES } from "./all-cases.ts";
 import { releaseOf } from "./config.ts";
 import { A, at, B, doing, fairLab, labOf, N2, who } from "./stories/parts.ts";
 import { checkStory } from "./story-check.ts";
-import type { LabCase } from "./story-data.ts";
+import type { LabCase } from "./story.ts";
 
 const MINE: LabCase = {
   id: "my-pause",

@@ -6,7 +6,7 @@ import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { clientIds, formatValue, type LabConfig, programOf, RESOURCE } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
-import type { LabCase, StoryStep, When } from "./story-data.ts";
+import type { LabCase, StoryStep, When } from "./story.ts";
 import { programNamed } from "./systems.ts";
 import { serverSpecs } from "./processes.ts";
 

@@ -1,50 +1,50 @@
 /**
- * The documented import path for the types of a lock case. They accept the format of `story-data.ts` and its
- * deprecated aliases (`engine/base/aliases.ts`). `engine/verify/lab-case.ts` runs a case.
+ * The format of a lock story: a lab, timed steps, and expected results. It is plain data, so that the page, the tests
+ * and links can all run it. Its UI strings are under `labstory.<id>`. Times are simulated seconds from its start.
  */
-import type { EXPECTATION_TYPES } from "../base/aliases.ts";
+import type { Micros } from "../base/units.ts";
+import type { Command, ProcessId } from "../sim/command.ts";
+import type { LabConfig } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
-import type { LabCase, MessageMatch, StoryAction, When } from "./story-data.ts";
 
-interface DeprecatedMessageMatch extends Omit<MessageMatch, "request"> {
-  /** @deprecated Use `request`. */
-  readonly words: string;
+/** Selects a client's request, or the response to it. */
+export interface MessageMatch {
+  /** The client that sends the request. */
+  readonly from: ProcessId;
+  /** Part of the request's name in its system (`System.callIn`). */
+  readonly request: string;
+  /** Selects the response. */
+  readonly answer?: boolean;
 }
 
-type MessageMatchInput = MessageMatch | DeprecatedMessageMatch;
+/** The trigger of a step: a time, or a client reaching a program step. */
+export type When =
+  | { readonly at: number }
+  /** The client's thread is about to run this step, for the first time from `from` on. */
+  | { readonly step: string; readonly client: ProcessId; readonly from: number };
 
-type StoryActionInput =
-  | StoryAction
-  | { readonly do: "drop" | "lose"; readonly message: MessageMatchInput }
-  | { readonly do: "delay" | "keep"; readonly message: MessageMatchInput; readonly until: number };
+export type StoryAction =
+  | { readonly do: "command"; readonly command: Command }
+  /** Applies to the server that is leader at that time. */
+  | { readonly do: "to-leader"; readonly type: "crash" | "pause" | "resume" }
+  | { readonly do: "leader-clock"; readonly driftPpm: number; readonly jumpUs: Micros }
+  /** Drops the next matching message, or delays it until a given time. */
+  | { readonly do: "drop"; readonly message: MessageMatch }
+  | { readonly do: "delay"; readonly message: MessageMatch; readonly until: number };
 
-type StoryStepInput =
-  | { readonly when: When; readonly action: StoryActionInput }
-  | {
-      readonly when: When;
-      /** @deprecated Use `action`. */
-      readonly deed: StoryActionInput;
-    };
-
-type TypeAliases = typeof EXPECTATION_TYPES;
-type AliasOf<Type> = {
-  [Alias in keyof TypeAliases]: TypeAliases[Alias] extends Type ? Alias : never;
-}[keyof TypeAliases];
-
-type DeprecatedExpectation<Standard = Expectation> = Standard extends { readonly type: infer Type }
-  ? Omit<Standard, "type"> & {
-      /** @deprecated Use `type`. */
-      readonly says: Type | AliasOf<Type>;
-    }
-  : never;
-
-interface LabCaseInput extends Omit<LabCase, "steps" | "expect"> {
-  readonly steps: readonly StoryStepInput[];
-  readonly expect: readonly (Expectation | DeprecatedExpectation)[];
+export interface StoryStep {
+  readonly when: When;
+  readonly action: StoryAction;
 }
 
-export type { LabCaseInput as LabCase, StoryActionInput as StoryAction, StoryStepInput as StoryStep, When };
-/** @deprecated Use `StoryAction`. */
-export type Deed = StoryActionInput;
-/** @deprecated Use `LabCase`. */
-export type LabStory = LabCaseInput;
+export interface LabCase {
+  readonly id: string;
+  readonly lab: LabConfig;
+  readonly seed: number;
+  readonly steps: readonly StoryStep[];
+  /** The sandbox skips to this time when it opens the case. */
+  readonly opensAt?: number;
+  /** A lab whose clients come back `again` is checked up to this time, and plays on. */
+  readonly endsAt: number;
+  readonly expect: readonly Expectation[];
+}

@@ -1,6 +1,5 @@
 /** Defines a program variant by its differences from a base program. */
-import { PROGRAM_ALIASES, standardize } from "../base/aliases.ts";
-import type { CommonLocals, Label, Program, ProgramDefinition, ProgramStep } from "./program.ts";
+import type { CommonLocals, Label, Program, ProgramStep } from "./program.ts";
 
 type Difference<L extends CommonLocals, Request> = Partial<Program<L, Request>> & {
   readonly id: string;
@@ -12,14 +11,9 @@ type Difference<L extends CommonLocals, Request> = Partial<Program<L, Request>> 
 export function variantOf<L extends CommonLocals, Request>(
   base: Program<L, Request>,
   { steps, without = [], ...rest }: NoInfer<Difference<L, Request>>,
-): ProgramDefinition<L, Request> {
+): Program<L, Request> {
   const kept = Object.entries(base.steps).filter(([label]) => !without.includes(label));
-  // The two are standardized separately, so that an alias in the base cannot override the variant's field.
-  return {
-    ...standardize<ProgramDefinition<L, Request>>(base, PROGRAM_ALIASES),
-    ...standardize<object>(rest, PROGRAM_ALIASES),
-    steps: { ...Object.fromEntries(kept), ...steps },
-  };
+  return { ...base, ...rest, steps: { ...Object.fromEntries(kept), ...steps } };
 }
 
 /** A copy of a step that jumps to `to` wherever the original jumps to `from`. */

@@ -153,10 +153,6 @@ export class HeadlessCluster implements Etcd {
     }
   }
 
-  strike(text: string, withinMs?: number): Promise<Injection> {
-    return this.inject(text, withinMs);
-  }
-
   async until(text: string, withinMs = DEFAULT_TIMEOUT_MS): Promise<void> {
     const predicate = readCondition(text, this.#run.spec.config);
     await this.#retryUntil(() => holds(predicate, this.#run.state) || null, withinMs, `"${text}" did not hold`);
@@ -191,9 +187,7 @@ export class HeadlessCluster implements Etcd {
       const event = this.#events[this.#delivered] as Logged;
       this.#delivered += 1;
       this.#options.onEvent?.(event);
-      if (event.type !== "injected") continue;
-      this.#options.onFault?.(injectionOf(event));
-      this.#options.onStrike?.(injectionOf(event));
+      if (event.type === "injected") this.#options.onFault?.(injectionOf(event));
     }
   }
 

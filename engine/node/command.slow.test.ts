@@ -95,14 +95,13 @@ it.each([
   expect(alwaysPassesEndpoints(command)).toBe(isLeftOut);
 });
 
-it("the library reports events under their standard names and their aliases", async () => {
-  const [events, injections, strikes] = [[] as RunEvent[], [] as unknown[], [] as unknown[]];
+it("the library reports events, faults and lost locks", async () => {
+  const [events, injections] = [[] as RunEvent[], [] as unknown[]];
   const etcd = await startEtcd({
     faults: "at 1h, crash n1\nresume n2",
     allowedHosts: ["etcd.test"],
     onEvent: (event) => events.push(event),
     onFault: (injection) => injections.push(injection),
-    onStrike: (strike) => strikes.push(strike),
   });
   const endpoint = etcd.endpoints[0] as string;
   const client = new TestGrpcClient(endpoint);
@@ -125,12 +124,9 @@ it("the library reports events under their standard names and their aliases", as
   expect(report).toMatchObject({
     events,
     injected: [injection],
-    strikes,
     untriggered: ["at 1h, crash n1", "resume n2"],
-    unstruck: report.untriggered,
     violation: null,
-    broken: null,
-    lost: [{ cause: "expired", lock: "job", held: true, client: injection.targets[0], name: injection.struck[0] }],
+    lost: [{ cause: "expired", lock: "job", held: true, client: injection.targets[0] }],
   });
   expect(injections).toEqual([injection]);
   expect(report.lag).toBeGreaterThan(0.5);

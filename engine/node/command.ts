@@ -90,7 +90,7 @@ async function run(line: CommandLine): Promise<number> {
   await write(process.stderr, `lockstep: ${lastLine(report, isTest)}`);
   if (flags.json) {
     const facts = { exitCode, commandExitCode, testedNothing: whyUntested(report, isTest), warnings };
-    await write(process.stdout, JSON.stringify({ ...facts, ...report, ...saved }, withoutAliases));
+    await write(process.stdout, JSON.stringify({ ...facts, ...report, ...saved }));
   }
   return exitCode;
 }
@@ -164,10 +164,6 @@ export function limitHeapGrowth(): void {
   setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
   // A young generation that stays at its current size saves about 30 MB, and costs no throughput.
   setFlagsFromString("--semi-space-growth-factor=1");
-}
-
-function withoutAliases(key: string, value: unknown): unknown {
-  return ["broken", "strikes", "unstruck", "struck", "name"].includes(key) ? undefined : value;
 }
 
 function listOfFaults(): string {

@@ -43,7 +43,6 @@ const Options = v.strictObject(
     onEvent: v.optional(v.function("onEvent must be a function.")),
     onCall: v.optional(v.function("onCall must be a function.")),
     onFault: v.optional(v.function("onFault must be a function.")),
-    onStrike: v.optional(v.function("onStrike must be a function.")),
   },
   ({ received }) => `There is no option ${received}.`,
 );

@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   client.session.destroy();
-  expect((await etcd.stop()).broken).toBeNull();
+  expect((await etcd.stop()).violation).toBeNull();
 });
 
 const put = (value: string): string => bytesOf("KV/Put", { key: "k", value });
@@ -253,9 +253,9 @@ describe("the library", () => {
     const one = new TestGrpcClient(own.endpoints[0] ?? "");
     expect((await one.call("Maintenance/Status", {})).version).toBe("3.4.23");
     const gone = new Promise((resolve) => one.session.on("close", resolve));
-    expect((await own.strike("crash the leader")).struck).toEqual(["n1"]);
+    expect((await own.inject("crash the leader")).targets).toEqual(["n1"]);
     await gone;
-    await expect(own.strike("crash the leader", 0)).rejects.toThrow("could not be injected");
+    await expect(own.inject("crash the leader", 0)).rejects.toThrow("could not be injected");
     await own.stop();
     await expect(own.until("n1 runs")).rejects.toThrow("stopped");
   });

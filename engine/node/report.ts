@@ -26,35 +26,29 @@ const LOSSES: readonly string[] = [
 export type Logged = RunNotice & { readonly seconds: number };
 
 export function injectionOf({ time, seconds, fault, targets }: Logged & FaultNotice): Injection {
-  return { time, seconds, fault, targets, struck: targets };
+  return { time, seconds, fault, targets };
 }
 
 export function reportOf(run: HeadlessRun, events: readonly Logged[], lag: number): Report {
   const { injector, clients, record } = run;
-  const injected = events.flatMap((event) => (event.type === "injected" ? [injectionOf(event)] : []));
-  const untriggered = injector.untriggered.map(({ label = "" }) => label);
-  const violation = violationOf(run);
   const lost = events.flatMap((event): LockLoss[] => {
     if (!("lock" in event) || !LOSSES.includes(event.type)) return [];
     const { type, ...fields } = event;
-    return [{ ...fields, cause: type as LockLoss["cause"], name: event.client }];
+    return [{ ...fields, cause: type as LockLoss["cause"] }];
   });
   return {
     clients: [...clients.names],
-    injected,
-    untriggered,
+    injected: events.flatMap((event) => (event.type === "injected" ? [injectionOf(event)] : [])),
+    untriggered: injector.untriggered.map(({ label = "" }) => label),
     lost,
     stuck: clients.stuck,
     staleWrites: events.flatMap((event) => (event.type === "stale-write" ? [event] : [])),
     events,
     invariants: invariantsOf(run.spec.config),
-    violation,
+    violation: violationOf(run),
     lag,
     isFull: run.isFull,
     hash: record.hash,
-    broken: violation,
-    strikes: injected,
-    unstruck: untriggered,
     ...replaysOf(record),
   };
 }

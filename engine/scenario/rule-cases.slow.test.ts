@@ -7,7 +7,7 @@ import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts
 import { fromRuleCase } from "../story/cases.ts";
 import { runPlot } from "../story/run-plot.ts";
 import { recordOf } from "../story/record.ts";
-import { plotOf } from "../story/story-data.ts";
+import { plotOf } from "../story/story.ts";
 import { joined, LEADERSHIPS } from "../trace/spans.ts";
 import { ruleScenario } from "../verify/rule-case.ts";
 import { run as runScenario } from "../verify/run.ts";

@@ -47,11 +47,6 @@ export class SimCore {
     return present(this.processes.get(id), `process ${id}`);
   }
 
-  /** Alias of `processOf`, which docs/internals/extending.md uses. */
-  cell(id: ProcessId): SimProcess {
-    return this.processOf(id);
-  }
-
   push(
     kind: PendingKind,
     proc: SimProcess,
@@ -83,11 +78,6 @@ export class SimCore {
   /** Adds an event to the trace, caused by the event being handled. */
   emit(proc: SimProcess | null, event: AnyEvent): number {
     return this.emitWithCause(proc, this.cause, event);
-  }
-
-  /** Alias of `emit`, for command handlers that users have written. */
-  tell(proc: SimProcess | null, event: AnyEvent): number {
-    return this.emit(proc, event);
   }
 
   /** @returns the event's id, or 0 if there is no listener */

@@ -8,7 +8,7 @@ import { narrate, type NarratedName } from "./narrator/narrate.ts";
 import type { Aside } from "./aside.ts";
 import { type RecordedAction, type Replay, valueAt } from "./replay.ts";
 import { hasSingleLock, serverStatus } from "./status.ts";
-import type { Localized } from "./story-data.ts";
+import type { Localized } from "./story.ts";
 
 /** Playback time for a vote. */
 const VOTE_SECONDS = 9;

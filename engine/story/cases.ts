@@ -4,11 +4,11 @@ import { SECOND } from "../base/units.ts";
 import { LAB_CASES } from "../labs/all-cases.ts";
 import { RESOURCE } from "../labs/config.ts";
 import { at } from "../labs/stories/parts.ts";
-import type { LabCase, StoryStep } from "../labs/story-data.ts";
+import type { LabCase, StoryStep } from "../labs/story.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import { RULE_CASES } from "../scenario/rule-cases.ts";
 import { commandsOf, type RuleCase, type StoryCommand, type RuleVariant } from "../scenario/stories/story.ts";
-import type { Story } from "./story-data.ts";
+import type { Story } from "./story.ts";
 
 export function fromLabCase({ id, lab, seed, steps, opensAt, endsAt }: LabCase): Story {
   const fence = at(0, {

@@ -1,5 +1,5 @@
 /** The size and conditions of the election experiment, and its statistics. The page imports this without the simulator. */
-import type { Downtime, Downtimes } from "./story-data.ts";
+import type { Downtime, Downtimes } from "./story.ts";
 
 export const TRIALS = 200;
 export const DOWNTIME_MAX_MS = 3_000;

@@ -13,7 +13,7 @@ import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import { DOWNTIME_MAX_MS, FAILOVER_FSYNC, FAILOVER_LATENCY } from "./failover-limits.ts";
 import { IN_PICTURE } from "./scripts/raft/parts.ts";
-import type { Downtime, Plot } from "./story-data.ts";
+import type { Downtime, Plot } from "./story.ts";
 
 export interface Failover {
   readonly downtime: Downtime;

@@ -12,7 +12,7 @@ import { FIGURE_7 } from "./scripts/raft/figure-7.ts";
 import { FIGURE_8_PAPER } from "./scripts/raft/figure-8-paper.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { solveChapter } from "./solved.ts";
-import type { ScriptedStory } from "./story-data.ts";
+import type { ScriptedStory } from "./story.ts";
 
 const logsAt = (replay: Replay, at: number) =>
   serversAt(replay, at).map((server) =>

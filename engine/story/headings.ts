@@ -5,7 +5,7 @@
 import type { Micros } from "../base/units.ts";
 import { type SceneClaim, violatedAt, witnessedAt } from "./claims.ts";
 import type { Replay } from "./replay.ts";
-import type { Localized, StoryScript } from "./story-data.ts";
+import type { Localized, StoryScript } from "./story.ts";
 
 export interface Headings {
   /** The story's title, or its topic. */

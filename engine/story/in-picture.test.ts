@@ -3,7 +3,7 @@ import { NARRATED_STORIES } from "./catalog.ts";
 import { withServersDrawn } from "./in-picture.ts";
 import { recordReplay } from "./record-replay.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";
-import type { ScriptedStory } from "./story-data.ts";
+import type { ScriptedStory } from "./story.ts";
 
 /** The story as its author would have written it for the servers' own drawing. */
 function onServers(id: string): ScriptedStory {

@@ -2,7 +2,7 @@
 import { pictureOfLock } from "../labs/catalog.ts";
 import type { RunSpec } from "../scenario/config.ts";
 import type { PicturedSystem } from "../systems/all/views.ts";
-import type { Plot, ScriptedStory, StoryScene } from "./story-data.ts";
+import type { Plot, ScriptedStory, StoryScene } from "./story.ts";
 
 export function pictureOf({ config: { lab, system = "register" } }: RunSpec): PicturedSystem | undefined {
   return lab === undefined ? system : pictureOfLock(lab.system);

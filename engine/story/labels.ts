@@ -2,7 +2,7 @@
 import { processName } from "../trace/names.ts";
 import { hasFile } from "./facts.ts";
 import type { Replay } from "./replay.ts";
-import type { PartLabels } from "./story-data.ts";
+import type { PartLabels } from "./story.ts";
 
 /** In UTF-16 code units. The members of typed logs have the same limit. */
 export const PART_LABEL_MAX = 12;

@@ -16,7 +16,7 @@ import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { LOG_REPAIR } from "./scripts/raft/log-repair.ts";
 import { MINORITY } from "./scripts/raft/minority.ts";
 import { STALE_READ } from "./scripts/raft/stale-read.ts";
-import { plotOf, type ScriptedStory } from "./story-data.ts";
+import { plotOf, type ScriptedStory } from "./story.ts";
 
 describe.each(NARRATED_STORIES)("$id", ({ script: { scenes, cases = {} } }) => {
   it("has four to eight scenes, which are read within two minutes", () => {

@@ -4,7 +4,7 @@ import { type Account, nameIn } from "../trace/account.ts";
 import { narrate } from "./narrator/narrate.ts";
 import type { Narration } from "./narrator/narration.ts";
 import type { Replay, TimeSpan } from "./replay.ts";
-import type { Localized } from "./story-data.ts";
+import type { Localized } from "./story.ts";
 
 export interface NotableEvent {
   readonly at: Micros;

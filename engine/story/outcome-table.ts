@@ -2,7 +2,7 @@
 import { inMicros } from "../base/units.ts";
 import { firstAt, holdsAt } from "./facts.ts";
 import type { Replay } from "./replay.ts";
-import { type Localized, type OutcomeAnswer, type OutcomeRow, outcomeRowsIn, type Staging } from "./story-data.ts";
+import { type Localized, type OutcomeAnswer, type OutcomeRow, outcomeRowsIn, type Staging } from "./story.ts";
 
 export interface FilledTable {
   readonly columns: readonly string[];

@@ -10,7 +10,7 @@ import { readingSeconds, timeScaleOf } from "./pace.ts";
 import type { Replay } from "./replay.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { solveChapter } from "./solved.ts";
-import type { ScriptedStory, StoryScene } from "./story-data.ts";
+import type { ScriptedStory, StoryScene } from "./story.ts";
 import { endOf, exactlyAt, instantAt, isRest, lengthOf, type TimeScale } from "./time-scale.ts";
 
 const TRAVEL_SECONDS_MAX = 6;

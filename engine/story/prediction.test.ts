@@ -13,7 +13,7 @@ import { unrecordedIn } from "./recorded.ts";
 import { FENCING } from "./scripts/locks/fencing.ts";
 import { holds, wrote } from "./scripts/locks/parts.ts";
 import { solveChapter } from "./solved.ts";
-import { plotOf, type PredictionChoice } from "./story-data.ts";
+import { plotOf, type PredictionChoice } from "./story.ts";
 import { lengthOf } from "./time-scale.ts";
 
 const ANSWERS = {

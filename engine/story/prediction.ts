@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { EvaluatedPrediction, ShownScene } from "./chapter-data.ts";
 import { holdsAt } from "./facts.ts";
 import type { Replay } from "./replay.ts";
-import type { Prediction, StoryScript } from "./story-data.ts";
+import type { Prediction, StoryScript } from "./story.ts";
 
 /**
  * A question is worded for the still before its scene, and is answered by that scene's still. If a reader's action has

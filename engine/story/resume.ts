@@ -10,7 +10,7 @@ import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import { RecordedSimulation } from "./recorded-simulation.ts";
-import type { Plot } from "./story-data.ts";
+import type { Plot } from "./story.ts";
 
 export interface RemainingSteps {
   readonly commands: readonly Recorded[];

@@ -1,6 +1,6 @@
 /** Simulates a story's scripted steps together with the user's actions, and returns the commands that were executed. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
-import type { StoryStep } from "../labs/story-data.ts";
+import type { StoryStep } from "../labs/story.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
 import type { SystemRegistry } from "../scenario/registry.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
@@ -12,7 +12,7 @@ import type { Observers, Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import { RecordedSimulation } from "./recorded-simulation.ts";
 import type { RecordedAction } from "./replay.ts";
-import type { Plot } from "./story-data.ts";
+import type { Plot } from "./story.ts";
 import { targetOf } from "./turn.ts";
 
 /** Times are in simulation time, not relative to the story's start. */

@@ -19,7 +19,7 @@ import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";
 import { FIGURE_8 } from "./scripts/raft/figure-8.ts";
 import { solveChapter } from "./solved.ts";
-import { plotOf, type ScriptedStory, type StoryScene } from "./story-data.ts";
+import { plotOf, type ScriptedStory, type StoryScene } from "./story.ts";
 import { instantAt, lengthOf, playbackTimeAt } from "./time-scale.ts";
 
 function narrated(story: ScriptedStory, index: number, ...own: RecordedAction[]) {

@@ -1,7 +1,7 @@
 /** Plays a chapter to its end by solving each of its turns automatically. */
 import { type Chapter, layOut } from "./chapter.ts";
 import type { Replay, RecordedAction } from "./replay.ts";
-import { type Plot, plotOf, type ScriptedStory } from "./story-data.ts";
+import { type Plot, plotOf, type ScriptedStory } from "./story.ts";
 import { solutionOf } from "./turn.ts";
 
 /** Simulates a plot, or looks up its replay. */

@@ -1,7 +1,7 @@
 import { backingSystemOf } from "../labs/catalog.ts";
 import { librariesIn } from "../systems/all/libraries.ts";
 import type { RunSpec } from "../scenario/config.ts";
-import type { Story } from "./story-data.ts";
+import type { Story } from "./story.ts";
 
 /** The systems that a story's runs need, including those of its branches. */
 export function systemsOfStory({ spec, reruns = {} }: Pick<Story, "spec" | "reruns">): string[] {

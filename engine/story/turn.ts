@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { activeLeader } from "./facts/server-state.ts";
 import type { Replay } from "./replay.ts";
-import type { UserTurn } from "./story-data.ts";
+import type { UserTurn } from "./story.ts";
 
 /** The command that "Show me" issues at this time. Null if it targets the leader and there is none. */
 export function solutionOf({ solve }: UserTurn, replay: Replay, at: Micros): Command | null {

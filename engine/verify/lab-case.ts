@@ -2,7 +2,7 @@
 import { assert, present } from "../base/assert.ts";
 import { inMicros, SECOND } from "../base/units.ts";
 import { checkStory } from "../labs/story-check.ts";
-import type { LabCase } from "../labs/story-data.ts";
+import type { LabCase } from "../labs/story.ts";
 import { labRunConfig } from "../scenario/labs.ts";
 import type { TraceListener } from "../sim/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";

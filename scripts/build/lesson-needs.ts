@@ -1,7 +1,7 @@
 /** What each lesson's page loads besides its replay: the views of its stage, and its engine. */
 import { allLayersOf } from "../../app/views/story/layers.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
-import type { ScriptedStory } from "../../engine/story/story-data.ts";
+import type { ScriptedStory } from "../../engine/story/story.ts";
 import { systemsOfStory } from "../../engine/story/systems-used.ts";
 
 /** The name of a lesson's small engine, such as `redis` or `etcd-console`. A lesson on several systems has none. */

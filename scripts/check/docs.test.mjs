@@ -3,7 +3,6 @@
  * pages.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { anchorOf, targetOf } from "../../app/pages/learn/manual/paths.ts";
@@ -79,24 +78,8 @@ it("a guide has at most 1,200 words", () => {
   expect(lengths.filter(({ words }) => words > 1_200)).toEqual([]);
 });
 
-const RELEASED_PAGES = [
-  ..."adding-a-lock extending faults links stories".split(" "),
-  ...`adding-a-lock annotating debugging-a-lock disaster-recovery embedding etcd-sandbox explaining-a-run exporting
-  extending fault-injection finding-failures installing locks real-clients sandbox sharing talks testing-lock-code
-  writing-stories`
-    .split(/\s+/)
-    .map((name) => `guides/${name}`),
-];
-
-it.each(RELEASED_PAGES)("the released export lockstep/docs/%s.md resolves", (name) => {
-  expect(createRequire(import.meta.url).resolve(`lockstep/docs/${name}.md`)).toMatch(/\.md$/);
-});
-
 it("the code names existing pages", () => {
-  // The tutorials' test quotes the docs of earlier releases.
-  const files = ["app", "engine", "scripts", "bin"]
-    .flatMap(sources)
-    .filter((file) => !file.endsWith("tutorials.test.mjs"));
+  const files = ["app", "engine", "scripts", "bin"].flatMap(sources);
   const named = files.flatMap((file) => all(read(file), /\b(docs\/[\w/-]+\.md)\b/g));
   expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });

@@ -13,20 +13,13 @@ import { ROOT } from "./files.mjs";
 const INDEXES = {
   lock: { files: /^([^/]+)\/lock\.ts$/, name: "LOCK" },
   programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
-  oracle: { files: /^([^/]+)\/(?:oracle|truth)\.ts$/, name: "oracle" },
+  oracle: { files: /^([^/]+)\/oracle\.ts$/, name: "oracle" },
   "close-up": { files: /^([^/]+)\/close-up\.ts$/, name: "closeUp" },
   stories: { files: /^([^/]+\/stories\/[^/]+)\.ts$/, name: "STORIES" },
   comparisons: { files: /^([^/]+)\/comparisons\.ts$/, name: "COMPARISONS" },
   en: { files: /^([^/]+)\/en\.ts$/, name: "EN" },
   zh: { files: /^([^/]+)\/zh\.ts$/, name: "ZH" },
 };
-
-/**
- * A `truth.ts` that exports `truth` is the deprecated form of `oracle.ts`. It is ignored if the folder has both.
- *
- * @param {string} path
- */
-const isDeprecatedOracle = (path) => path.endsWith("/truth.ts");
 
 /** @typedef {{ key: string, path: string, name: string }} IndexEntry the export `name` of the file at `path` in `locks/` */
 
@@ -38,17 +31,12 @@ export function lockIndexes(root = ROOT) {
   const paths = readdirSync(join(root, "engine/labs/locks"), { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => !path.endsWith(".test.ts"))
-    .filter((path, _, all) => !isDeprecatedOracle(path) || !all.includes(path.replace(/truth\.ts$/, "oracle.ts")))
     .sort();
   /** @param {{ files: RegExp, name: string }} index */
   const entriesOf = ({ files, name }) =>
     paths
       .filter((path) => files.test(path))
-      .map((path) => ({
-        key: path.replace(files, "$1"),
-        path,
-        name: name === "oracle" && isDeprecatedOracle(path) ? "truth" : name,
-      }));
+      .map((path) => ({ key: path.replace(files, "$1"), path, name }));
   return Object.fromEntries(Object.entries(INDEXES).map(([kind, index]) => [kind, entriesOf(index)]));
 }
 

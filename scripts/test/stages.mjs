@@ -13,8 +13,8 @@ import { browserTiers } from "./tiers.mjs";
 /**
  * @typedef {import("./runners.mjs").Runner} Runner
  * @typedef {"quick" | "full" | "long"} Tier
- * @typedef {{ name: string, alias?: string, alone?: boolean, install?: () => Promise<unknown> } & { [T in Tier]?: Runner }} Stage
- * `alias` is a released name that still selects the stage. A stage runs `alone` if it depends on real time, or shares
+ * @typedef {{ name: string, alone?: boolean, install?: () => Promise<unknown> } & { [T in Tier]?: Runner }} Stage
+ * A stage runs `alone` if it depends on real time, or shares
  * files with another stage. Its `install` fetches its tools early, while the other stages run.
  */
 
@@ -59,22 +59,22 @@ export const STAGES = [
   fuzzing("raft", { quick: 8, full: 60, long: 10_000 }),
   fuzzing("etcd", { quick: 3, full: 15, long: 1_000 }, "--system", "etcd"),
   fuzzing("lock labs", { quick: 4, full: 12, long: 1_000 }, "--labs"),
-  { name: "unit tests", alias: "unit and world tests", quick: vitest("--project=shared") },
+  { name: "unit tests", quick: vitest("--project=shared") },
   { name: "fault search", full: oneWorker(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
   { name: "own locks", full: oneWorker(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
   { name: "live: ioredis", alone: true, long: vitest("engine/guest/real-ioredis") },
   { name: "live: pg", alone: true, long: vitest("engine/guest/real-pg") },
   { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION, ...CONTRACTS) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
-  { name: "tooling", alias: "unit and world tests", full: oneWorker("--project=tooling") },
+  { name: "tooling", full: oneWorker("--project=tooling") },
   { name: "workflows", full: actionlint },
   // This also compiles the spec files, which the end-to-end tests would otherwise do with one core idle.
   { name: "tiers of the browser tests", full: browserTiers },
   { name: "listings", full: script("scripts/listings.mjs") },
   // This stage keeps every core busy by itself, so it starts when the others are about to end.
-  { name: "slow unit tests", alias: "unit and world tests", full: vitest("--project=slow") },
+  { name: "slow unit tests", full: vitest("--project=slow") },
   { name: "listings with planted mistakes", alone: true, full: script("scripts/listings.mjs", "--planted") },
-  { name: "browser journeys", alias: "end-to-end tests", alone: true, install: ensureTestChromium, quick: journeys },
+  { name: "browser journeys", alone: true, install: ensureTestChromium, quick: journeys },
   { name: "end-to-end tests", alone: true, install: allBrowsers, full: endToEnd("full"), long: endToEnd("long") },
 ];
 
@@ -88,7 +88,7 @@ export const STAGES = [
 export function selectStages(tier, words) {
   /** @type {(word: string, ...tiers: Tier[]) => (Stage & { run: Runner })[]} */
   const matching = (word, ...tiers) =>
-    STAGES.filter(({ name, alias = "" }) => name.includes(word) || alias.includes(word)).flatMap((stage) =>
+    STAGES.filter(({ name }) => name.includes(word)).flatMap((stage) =>
       tiers.flatMap((each) => (stage[each] === undefined ? [] : [{ ...stage, run: stage[each] }])),
     );
   const word = words.join(" ");
@@ -140,7 +140,6 @@ function fuzzing(system, { quick, full, long }, ...flags) {
   const seeds = (after, upTo) => fuzz(...flags, "--seeds", `${1_001 + after}..${1_000 + upTo}`);
   return {
     name: `fuzz: ${system}`,
-    alias: `campaign: ${system}`,
     quick: seeds(0, quick),
     full: seeds(quick, full),
     long: seeds(0, long),

@@ -5,7 +5,7 @@
  * warm measurement follows two more rounds, after which V8 has finished optimising.
  */
 import { LAB_CASES } from "../../labs/all-cases.ts";
-import type { LabCase } from "../../labs/story-data.ts";
+import type { LabCase } from "../../labs/story.ts";
 import { runLabCase } from "../../verify/lab-case.ts";
 import { type Measurement, median, stopwatch } from "./benchmark.ts";
 

@@ -30,7 +30,7 @@ const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
   async "lock and leader crash"(client, etcd) {
     const lock = await client.lock("job").ttl(30).acquire();
-    await etcd.strike("crash the leader");
+    await etcd.inject("crash the leader");
     await etcd.until("there is a leader");
     await Promise.allSettled([client.lock("job").acquire()]);
     await lock.release();
@@ -38,9 +38,9 @@ const WORKLOADS: Readonly<Record<string, Workload>> = {
   async "partitioned holder"(client, etcd) {
     const { ID } = await client.leaseClient.leaseGrant({ TTL: 2 });
     await client.if("job", "Create", "==", 0).then(client.put("job").value("").lease(ID)).commit();
-    await etcd.strike("cut off the holder");
+    await etcd.inject("cut off the holder");
     await etcd.until("key job is missing");
-    await etcd.strike("heal");
+    await etcd.inject("heal");
     await client.get("job");
   },
 };

@@ -1,11 +1,9 @@
 /** Building blocks for lock stories: process ids, timed steps, and lab configurations with common defaults. */
-import { ACTION_ALIASES, standardize } from "../../base/aliases.ts";
 import { MS, SECOND } from "../../base/units.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, STEP_TIME, WARM_UP } from "../config.ts";
 import type { LockParams } from "../program.ts";
-import type { StoryStep } from "../story-data.ts";
-import type { StoryAction } from "../story.ts";
+import type { StoryAction, StoryStep } from "../story.ts";
 
 export const A = "c1" as ProcessId;
 export const B = "c2" as ProcessId;
@@ -52,7 +50,7 @@ export const A_WITH_N1_ALONE: readonly StoryStep[] = [
 ];
 
 export function doing(when: number, action: StoryAction): StoryStep {
-  return { when: { at: when }, action: standardize(action, ACTION_ALIASES) };
+  return { when: { at: when }, action };
 }
 
 /** Crashes or pauses the client just before it first runs this step at or after `from`. */

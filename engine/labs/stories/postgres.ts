@@ -1,12 +1,10 @@
 /** Building blocks for the cases of the PostgreSQL locks. */
-import { LAB_CASE_ALIASES, standardize } from "../../base/aliases.ts";
 import { present } from "../../base/assert.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { PostgresOptions } from "../../systems/postgres/about.ts";
 import { declarationOf } from "../catalog.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";
-import type { LabCase, StoryStep } from "../story-data.ts";
-import type { LabCase as LabCaseInput } from "../story.ts";
+import type { LabCase, StoryStep } from "../story.ts";
 import { A, at, B, before, labOf, LONG, N1, seconds, who } from "./parts.ts";
 
 type SqlLabOptions = PostgresOptions & { readonly servers?: number; readonly fenced?: boolean };
@@ -24,11 +22,11 @@ export function sqlLab(
 export function sqlCase(
   id: string,
   lab: LabConfig,
-  steps: LabCaseInput["steps"],
+  steps: LabCase["steps"],
   endsAt: number,
-  expect: LabCaseInput["expect"],
+  expect: LabCase["expect"],
 ): LabCase {
-  return standardize({ id, lab, seed: 1, steps, endsAt, expect }, LAB_CASE_ALIASES);
+  return { id, lab, seed: 1, steps, endsAt, expect };
 }
 
 /** A psql client that types each statement at the given second. */

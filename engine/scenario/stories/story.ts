@@ -57,9 +57,6 @@ export interface RuleCase {
   };
 }
 
-/** @deprecated Use `RuleCase`. */
-export type RuleStory = RuleCase;
-
 export type RuleVariant = "broken" | "kept";
 
 /** The commands of one variant. */

@@ -1,9 +1,7 @@
 /**
- * The interfaces that a command implements: a handler and its metadata. docs/internals/extending.md has an example. The
- * field names are public, because users add commands of their own.
+ * The interfaces that a command implements: a handler and its metadata. docs/internals/extending.md has an example.
  */
 import type { GenericSchema } from "valibot";
-import type { COMMAND_ALIASES } from "../../base/aliases.ts";
 import type { Command, CommandOf, CommandRefusal, Commands, CommandType, DiskQuality, ProcessId } from "../command.ts";
 import type { SimContext } from "../context.ts";
 import type { AnyEvent } from "../events.ts";
@@ -50,22 +48,5 @@ export interface CommandMetadata<Type extends CommandType> {
 /** Metadata may also be written inline with its handler. It is then bundled into the workers. */
 type Entry<Type extends CommandType> = CommandHandler<CommandOf<Type>> & Partial<CommandMetadata<Type>>;
 
-type DeprecatedEntry<Type extends CommandType> = Omit<Entry<Type>, "execute"> & {
-  /** @deprecated Use `execute`. */
-  carryOut(command: CommandOf<Type>, sim: SimContext): void;
-  /** @deprecated Use `generators`. */
-  readonly storms?: CommandMetadata<Type>["generators"];
-  /** @deprecated Use `strings`. */
-  readonly words?: CommandMetadata<Type>["strings"];
-};
-
-type FieldAliases = typeof COMMAND_ALIASES.fields;
-/** A table of entries after `standardize`. */
-export type Standardized<Table> = {
-  readonly [Type in keyof Table]: {
-    [Field in keyof Table[Type] as Field extends keyof FieldAliases ? FieldAliases[Field] : Field]: Table[Type][Field];
-  };
-};
-
-export type Handlers = { readonly [Type in CommandType]: Entry<Type> | DeprecatedEntry<Type> };
+export type Handlers = { readonly [Type in CommandType]: Entry<Type> };
 export type MetadataTable = { readonly [Type in CommandType]: CommandMetadata<Type> };

@@ -4,7 +4,7 @@ import type { Command } from "../../sim/command.ts";
 import type { FailureKind } from "../../verify/search/lab-types.ts";
 import type { CardRow } from "../../verify/search/report-card.ts";
 import type { Fact } from "../facts.ts";
-import type { Localized, Plot } from "../story-data.ts";
+import type { Localized, Plot } from "../story.ts";
 
 interface Texts {
   readonly title: Localized;

@@ -1,7 +1,7 @@
 /** A slider's card on Learn. It needs only the run at the initial value, whereas the slider itself needs every run. */
 import type { Replay } from "../replay.ts";
 import type { ReplaySource } from "../solved.ts";
-import type { ControlValue, Localized } from "../story-data.ts";
+import type { ControlValue, Localized } from "../story.ts";
 import { type Control, declaredTone, tickOf } from "./control.ts";
 
 export interface SliderCard extends Pick<Control, "name" | "question" | "initial"> {

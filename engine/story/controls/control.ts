@@ -4,7 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { SceneClaim } from "../claims.ts";
 import { type Fact, firstAt } from "../facts.ts";
 import type { Replay } from "../replay.ts";
-import type { ControlValue, Downtimes, Localized, Plot, StoryScene, StoryScript } from "../story-data.ts";
+import type { ControlValue, Downtimes, Localized, Plot, StoryScene, StoryScript } from "../story.ts";
 
 export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show" | "hides"> {
   readonly name: string;

@@ -11,7 +11,7 @@ import { runFailover, TIMEOUT_MIN_MS } from "../failover.ts";
 import { DOWNTIME_MAX_MS, medianTrial, TRIALS } from "../failover-limits.ts";
 import { confirmed, copies, down, HAS_LEADER } from "../scripts/facts.ts";
 import { IN_PICTURE, RING_ALONE } from "../scripts/raft/parts.ts";
-import type { Downtime, Downtimes } from "../story-data.ts";
+import type { Downtime, Downtimes } from "../story.ts";
 import { type Control, type ControlOutcome, range } from "./control.ts";
 
 export const CRASHES: Control = {

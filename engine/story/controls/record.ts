@@ -6,7 +6,7 @@ import { present } from "../../base/assert.ts";
 import { SECOND } from "../../base/units.ts";
 import { never } from "../claims.ts";
 import type { ReplaySource } from "../solved.ts";
-import { controlStoryId, type RecordedControl, type ScriptedStory, type StoryScene } from "../story-data.ts";
+import { controlStoryId, type RecordedControl, type ScriptedStory, type StoryScene } from "../story.ts";
 import { type Control, declaredTone, tickOf } from "./control.ts";
 
 export function recordControl(control: Control, { script }: ScriptedStory, replayOf: ReplaySource): ScriptedStory {

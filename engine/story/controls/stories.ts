@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
 import type { ReplaySource } from "../solved.ts";
-import type { ScriptedStory } from "../story-data.ts";
+import type { ScriptedStory } from "../story.ts";
 import type { Control } from "./control.ts";
 import { CONTROLS } from "./index.ts";
 import { recordControl } from "./record.ts";

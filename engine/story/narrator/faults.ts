@@ -1,7 +1,7 @@
 /** Faults and repairs: the action, and then what it means for a client or for the cluster's quorum. */
 import { type Micros, MS } from "../../base/units.ts";
 import type { Fact } from "../facts.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 import { type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
 
 interface Fault extends Pick<Narration, "related"> {

@@ -3,7 +3,7 @@ import type { Survival } from "../../labs/fold/events.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
 import { type Account, holdAt, spansAt } from "../../trace/account.ts";
 import type { Note } from "../../trace/view.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 import { expiryCause, goalName, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const SURVIVALS: Readonly<Record<Survival, Localized>> = {

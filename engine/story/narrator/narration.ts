@@ -2,7 +2,7 @@ import type { ProcessId } from "../../sim/command.ts";
 import type { Account } from "../../trace/account.ts";
 import type { Note, QuorumView } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 
 /** One event in words. The title describes one instant, so it cannot become false. */
 export interface Narration {

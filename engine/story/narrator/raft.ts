@@ -1,6 +1,6 @@
 /** Elections, failovers, log repair and changes of membership. */
 import { holdAt, spansAt } from "../../trace/account.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {

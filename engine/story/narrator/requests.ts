@@ -1,6 +1,6 @@
 /** Client requests: writes and reads of the Raft register, and commands typed at the etcd console. */
 import type { Fact } from "../facts.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 import type { Narrated, Narrations } from "./narration.ts";
 
 const RELATED_BY_COMMAND: Readonly<Record<string, readonly string[]>> = {

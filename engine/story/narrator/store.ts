@@ -1,6 +1,6 @@
 /** etcd's keys and leases, and the locks and faults of real clients. The command line prints the English titles. */
 import type { Note } from "../../trace/view.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 import { expiryCause, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 type Figures = Narrated["figures"];

@@ -3,7 +3,7 @@ import { SECOND } from "../../base/units.ts";
 import { A, at } from "../../labs/stories/parts.ts";
 import { caseNamed } from "../cases.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
-import { plotOf, type Story } from "../story-data.ts";
+import { plotOf, type Story } from "../story.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import type { CaseOutcome, StoryEnding, StoryOutcome } from "./outcome.ts";
 import { outcomeOf } from "./run.ts";

@@ -7,7 +7,7 @@ import type { Account } from "../../trace/account.ts";
 import type { Chapter } from "../chapter.ts";
 import type { SliderCard } from "../controls/card.ts";
 import type { Replay } from "../replay.ts";
-import type { StoryScript } from "../story-data.ts";
+import type { StoryScript } from "../story.ts";
 
 /** How a case ends. `who` is a client's name. */
 export type StoryEnding =

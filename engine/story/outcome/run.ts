@@ -15,7 +15,7 @@ import { run } from "../../verify/run.ts";
 import { Simulation } from "../../verify/simulation.ts";
 import { faultsOf } from "../../verify/story-steps.ts";
 import { type ReplaySource, solveChapter } from "../solved.ts";
-import type { ScriptedStory, Story } from "../story-data.ts";
+import type { ScriptedStory, Story } from "../story.ts";
 import { clientErrorOf } from "./client-errors.ts";
 import { endingOf } from "./ending.ts";
 import type { CaseOutcome, RunInfo, RunOutcome, StoryOutcome } from "./outcome.ts";

@@ -1,6 +1,6 @@
 /** A common question, with a short answer and the run that shows it. */
 import type { SceneClaim } from "../claims.ts";
-import type { Localized } from "../story-data.ts";
+import type { Localized } from "../story.ts";
 
 export interface Question {
   /** It is part of the page's URL, so it must not change. */

@@ -6,7 +6,7 @@ import { programOf } from "../../../../engine/labs/config.ts";
 import { LAST_REVISION } from "../../../../engine/labs/locks/by-hand/terminals.ts";
 import { A, at, B, before, labOf, N1, who } from "../../../../engine/labs/stories/parts.ts";
 import { call, etcdctlClient } from "../../../../engine/labs/stories/terminal.ts";
-import type { LabCase } from "../../../../engine/labs/story-data.ts";
+import type { LabCase } from "../../../../engine/labs/story.ts";
 import { DECLARED } from "../../../../engine/labs/catalog.ts";
 import { PROGRAMS, programNamed } from "../../../../engine/labs/systems.ts";
 import { runLabCase } from "../../../../engine/verify/lab-case.ts";

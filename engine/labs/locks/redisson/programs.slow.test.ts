@@ -3,7 +3,7 @@ import { lockScenario } from "../../../verify/fuzz/locks.ts";
 import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
 import { A, at, B, C, N1, seconds, who } from "../../stories/parts.ts";
-import type { LabCase, StoryStep } from "../../story-data.ts";
+import type { LabCase, StoryStep } from "../../story.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
 import { redissonLab } from "./labs.ts";
 import { NOT_WRITTEN } from "./library/settings.ts";

@@ -3,7 +3,7 @@ import type { StoryCommand } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, type SceneClaim } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 

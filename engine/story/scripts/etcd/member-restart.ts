@@ -3,7 +3,7 @@ import { atMs, N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { leads } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 

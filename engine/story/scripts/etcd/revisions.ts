@@ -2,7 +2,7 @@
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 
 const TXN = ["txn <<EOF", 'mod("price") = "3"', "", "put price 9", "put sale on", "", "", "EOF"].join("\n");

@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { isolated, QUORUM } from "../facts.ts";
 import { ETCD, etcdctl } from "./parts.ts";
 

@@ -8,7 +8,7 @@ import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
 import { unrecordedIn } from "../../recorded.ts";
 import { recordReplay } from "../../record-replay.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";
 import { FAIR_LOCK } from "./fair-lock.ts";
 import { JOB_ELECTION } from "./job-election.ts";

@@ -1,5 +1,4 @@
 /** Builders for the plots, commands and facts of the scripted lock stories. */
-import { standardize, STEP_ALIASES } from "../../../base/aliases.ts";
 import { pictureOfLock } from "../../../labs/catalog.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import type { StoryStep } from "../../../labs/story.ts";
@@ -7,11 +6,11 @@ import { labRunConfig } from "../../../scenario/labs.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import { never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { Plot } from "../../story-data.ts";
+import type { Plot } from "../../story.ts";
 
 export function labPlot(lab: LabConfig, endsAt: number, steps: readonly StoryStep[] = []): Plot {
   const spec = { seed: 1, config: labRunConfig(lab) };
-  return { spec, startsAt: lab.warmUp, steps: standardize(steps, STEP_ALIASES), endsAt };
+  return { spec, startsAt: lab.warmUp, steps, endsAt };
 }
 
 /** The plot of a lesson that shows the picture. */

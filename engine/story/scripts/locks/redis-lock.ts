@@ -4,7 +4,7 @@ import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../labs/stories/pa
 import type { ProcessId } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { runs } from "../facts.ts";
 import {
   believes,

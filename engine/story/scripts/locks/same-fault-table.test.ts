@@ -11,7 +11,7 @@ import { clientName } from "../../../trace/names.ts";
 import { answerIn, filledTable } from "../../outcome-table.ts";
 import type { RecordedAction } from "../../replay.ts";
 import { runPlot } from "../../run-plot.ts";
-import { type OutcomeRow, type Plot, plotOf } from "../../story-data.ts";
+import { type OutcomeRow, type Plot, plotOf } from "../../story.ts";
 import { labPlot } from "./parts.ts";
 import { HOLDERS, LATE_WRITE, TOLD } from "./same-fault-table.ts";
 import { SAME_FAULT } from "./same-fault.ts";

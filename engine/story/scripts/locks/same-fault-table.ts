@@ -4,7 +4,7 @@
  */
 import { A, B, N1 } from "../../../labs/stories/parts.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { OutcomeAnswer, OutcomeRow, OutcomeTable } from "../../story-data.ts";
+import type { OutcomeAnswer, OutcomeRow, OutcomeTable } from "../../story.ts";
 import { down } from "../facts.ts";
 import { believes } from "./parts.ts";
 import RECORDED from "./same-fault-outcomes.json" with { type: "json" };

@@ -4,7 +4,7 @@ import type { LabConfig } from "../../../labs/config.ts";
 import { A, at, B, labOf, N1, N2, N3, who } from "../../../labs/stories/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { Plot, ScriptedStory } from "../../story-data.ts";
+import type { Plot, ScriptedStory } from "../../story.ts";
 import { copies, down, HAS_LEADER } from "../facts.ts";
 import {
   believes,

@@ -4,7 +4,7 @@ import { A, at, B, C, labOf, who } from "../../../labs/stories/parts.ts";
 import { processIds } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { Plot, ScriptedStory } from "../../story-data.ts";
+import type { Plot, ScriptedStory } from "../../story.ts";
 import { believes, holds, labPlot, NEVER_TWO, waits } from "./parts.ts";
 
 const FIFTY = processIds("c", 50);

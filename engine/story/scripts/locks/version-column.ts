@@ -4,7 +4,7 @@ import { A, at, B, before, labOf, who } from "../../../labs/stories/parts.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { paused } from "../facts.ts";
 import { atStep, believes, called, done, holds, labPlot, wronglyBelieves } from "./parts.ts";
 

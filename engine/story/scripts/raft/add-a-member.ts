@@ -4,7 +4,7 @@ import type { MembershipStep } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { confirmed, copies, down, HAS_LEADER, LEADERLESS, leads, QUORUM } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

@@ -1,7 +1,7 @@
 /** Leader failover: the user crashes the leader, which causes an election. */
 import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
 import { always } from "../../claims.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";
 import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 

@@ -18,7 +18,7 @@ import type { ProcessId } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { commitIndex, hasLog, haveLogs, leads, matchIndex, nextIndex, votedFor } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

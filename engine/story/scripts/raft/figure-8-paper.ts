@@ -22,7 +22,7 @@ import {
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { commitIndex, confirmed, copies, down, haveLogs, leads, matchIndex, votedFor } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

@@ -3,7 +3,7 @@ import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { copies, down, leads, runs } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

@@ -2,7 +2,7 @@
 import { cluster, N5 } from "../../../scenario/stories/story.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { leads } from "../facts.ts";
 import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 

@@ -16,7 +16,7 @@ import {
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { confirmed, copies, down, leads, runs } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

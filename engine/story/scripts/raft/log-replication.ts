@@ -3,7 +3,7 @@ import { cluster, crash, N1, N2, N3, write } from "../../../scenario/stories/sto
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { commitIndex, confirmed, copies, down, leads, matchIndex } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

@@ -3,7 +3,7 @@ import { N1, N2 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { commitIndex, confirmed, copies, down, hasLog, leads } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

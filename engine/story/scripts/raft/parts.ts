@@ -1,4 +1,4 @@
-import type { Plot, StoryScene } from "../../story-data.ts";
+import type { Plot, StoryScene } from "../../story.ts";
 
 /** The lesson is drawn in the Raft page's picture. */
 export const IN_PICTURE = { hasStack: true, picture: "register" } as const satisfies Partial<Plot>;

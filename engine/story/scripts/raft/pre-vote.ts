@@ -3,7 +3,7 @@ import { N1, N3 } from "../../../scenario/stories/story.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { CONNECTED, isolated, leads, QUORUM, runs } from "../facts.ts";
 import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 

@@ -3,7 +3,7 @@ import { breakRule, N1, N3, N5 } from "../../../scenario/stories/story.ts";
 import { caseNamed, stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { LEADERLESS, HAS_LEADER } from "../facts.ts";
 import { IN_PICTURE, RING_ALONE } from "./parts.ts";
 

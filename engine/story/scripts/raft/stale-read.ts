@@ -3,7 +3,7 @@ import { breakRule, C2, cluster, N1, N2, N3, partition, read, write } from "../.
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { confirmed, isolated, leads } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

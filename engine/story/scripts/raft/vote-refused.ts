@@ -3,7 +3,7 @@ import { breakRule, cluster, crash, heal, N1, N2, N3, partition, write } from ".
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { confirmed, copies, down, isolated, LEADERLESS, leads, runs } from "../facts.ts";
 import { IN_PICTURE } from "./parts.ts";
 

@@ -4,7 +4,7 @@ import { A, B, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import { plotOf, type ScriptedStory } from "../../story-data.ts";
+import { plotOf, type ScriptedStory } from "../../story.ts";
 import { paused, runs } from "../facts.ts";
 import {
   believes,

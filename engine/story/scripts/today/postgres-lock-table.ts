@@ -3,7 +3,7 @@ import { A, at, B, LONG, N1, N2, N3, seconds, who } from "../../../labs/stories/
 import { crashAt, sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, any, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { runs } from "../facts.ts";
 import { believes, called, cut, holds, labPlot, NEVER_TWO, wronglyBelieves, waits } from "../locks/parts.ts";
 

@@ -4,7 +4,7 @@ import { crashAt, sqlLab } from "../../../labs/stories/postgres.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { believes, done, expired, holds, labPlot, NEVER_TWO, waits } from "../locks/parts.ts";
 
 const CLIENTS = [who(0.3, { work: seconds(7) }), who(4, { writes: [seconds(1.5)] })];

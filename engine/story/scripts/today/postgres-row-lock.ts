@@ -3,7 +3,7 @@ import { A, at, B, before, LONG, seconds, who } from "../../../labs/stories/part
 import { sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { CONNECTED, runs } from "../facts.ts";
 import { believes, holds, labPlot, NO_LOST_UPDATE, wronglyBelieves, waits, wrote } from "../locks/parts.ts";
 

@@ -4,7 +4,7 @@ import { lostAnswer } from "../../../labs/stories/plots.ts";
 import { sqlLab } from "../../../labs/stories/postgres.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import type { ScriptedStory } from "../../story-data.ts";
+import type { ScriptedStory } from "../../story.ts";
 import { atStep, called, done, labPlot } from "../locks/parts.ts";
 
 const BOTH = [who(0.3, { work: seconds(3) }), who(1.5, { work: seconds(3) })];

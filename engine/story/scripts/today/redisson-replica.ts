@@ -4,7 +4,7 @@ import { A, at, B, N1, N2, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
-import { plotOf, type ScriptedStory } from "../../story-data.ts";
+import { plotOf, type ScriptedStory } from "../../story.ts";
 import { down, runs } from "../facts.ts";
 import {
   atStep,

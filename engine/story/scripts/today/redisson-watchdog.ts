@@ -5,7 +5,7 @@ import { A, B, seconds, who } from "../../../labs/stories/parts.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
-import { plotOf, type ScriptedStory } from "../../story-data.ts";
+import { plotOf, type ScriptedStory } from "../../story.ts";
 import {
   believes,
   called,

@@ -5,7 +5,7 @@ import { memberOf } from "../../../../systems/etcd/core/member/config.ts";
 import { DEFAULT_PARAMS } from "../../../config.ts";
 import { A, at, B, fairLab, LEADER_IS_N1, LONG, N2, N3, who } from "../../../stories/parts.ts";
 import { call, etcdctlClient } from "../../../stories/terminal.ts";
-import type { LabCase } from "../../../story-data.ts";
+import type { LabCase } from "../../../story.ts";
 
 /** A seed with which n2, the member that serves B's watch, is elected. */
 const LEADER_IS_N2 = 7;

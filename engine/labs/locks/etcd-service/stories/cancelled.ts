@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, C, doing, SERVERS, who } from "../../../stories/parts.ts";
 import { call, etcdctlClient, LEASE, LOCK } from "../../../stories/terminal.ts";
-import type { LabCase } from "../../../story-data.ts";
+import type { LabCase } from "../../../story.ts";
 import { serviceLab } from "../labs.ts";
 
 const LAST = "c50" as ProcessId;

@@ -3,7 +3,7 @@ import { MS, SECOND } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, before, doing, labOf, who } from "../../../stories/parts.ts";
-import type { LabCase } from "../../../story-data.ts";
+import type { LabCase } from "../../../story.ts";
 
 function counter(clients: readonly LabClientSpec[], work: number): LabConfig {
   return labOf("optimistic", "published", clients, { lock: "counter", work }, { lock: "counter" });

@@ -1,2 +1,0 @@
-/** A documented path from an earlier release. Add metrics in the file that it re-exports. */
-export * from "../../views/live/panels/etcd/member-figures.ts";

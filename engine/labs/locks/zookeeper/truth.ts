@@ -1,2 +1,0 @@
-/** @deprecated Import `oracle` from `oracle.ts`. */
-export { oracle as truth } from "./oracle.ts";

@@ -1,2 +1,0 @@
-/** @deprecated Import `rerunCommands` from `rerun.ts`. */
-export { rerunCommands as retell } from "./rerun.ts";
