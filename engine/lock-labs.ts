@@ -40,7 +40,7 @@ export {
   variantsIn,
 } from "./labs/listings/listings.ts";
 export { linesOfMove, movesOf, verdictOf } from "./labs/listings/stops.ts";
-export { isBlocked, mainThreadOf, type Move, moveKey } from "./labs/threads.ts";
+export { isBlocked, mainThreadOf, moveKey } from "./labs/threads.ts";
 export { ALL_STORIES } from "./story/catalog.ts";
 export { declarationOf, type DeclaredProgram, hasResource, usualProgramOf } from "./labs/catalog.ts";
 export { sampleOf } from "./story/recorders/program-sample.ts";

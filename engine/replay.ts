@@ -1,6 +1,5 @@
 /** Engine entry point for playing a story from its precomputed replay. It includes no simulator code. */
 export * from "./story/chapter.ts";
-export type { SceneClaim } from "./story/claims.ts";
 export * from "./story/facts.ts";
 export * from "./story/replay.ts";
 export * from "./story/lab-replay.ts";

@@ -8,6 +8,8 @@ import { runPackage, TOOLS } from "./lib/process.mjs";
 /** @typedef {Record<string, () => Promise<{ code: number, output: string }>>} Steps */
 
 const KEEP = /** @type {const} */ ({ output: "keep" });
+/** Every package is a development dependency, so this run leaves packages to the other one. */
+const PRODUCTION = ["--production", "--include", "files,exports,types"];
 
 /** @type {Steps} These run at the same time. The last one occupies this process, so it starts after the others. */
 const STEPS = {
@@ -16,6 +18,7 @@ const STEPS = {
   format: () => runPackage(TOOLS.biome, ["format", "."], KEEP),
   // The lock indexes are ignored by git, but they are what imports each lock.
   "unused code": () => runPackage(TOOLS.knip, ["--no-gitignore"], KEEP),
+  "code that only tests use": () => runPackage(TOOLS.knip, ["--no-gitignore", ...PRODUCTION], KEEP),
   async layers() {
     const { code, modules, problems } = await checkLayers(ROOT);
     return { code, output: [...problems, `${modules} modules, ${problems.length} problems\n`].join("\n") };

@@ -5,12 +5,11 @@ import { run, runPackage, TOOLS } from "../../scripts/lib/process.mjs";
 import { words } from "./surface.ts";
 
 for (const [specifier, names] of Object.entries({
-  "lockstep/embed": "mount connect SITE addressIn lookOf",
+  "lockstep/embed": "mount connect",
   "lockstep/embed/element": "define",
   "lockstep/embed/reveal": "default",
   "lockstep/etcd": "startEtcd",
   "lockstep/lab": "me servers critical work sleep counter",
-  "lockstep/dist/sdk/protocol.js": "VERSION",
 }))
   test(`${specifier} exports ${names}`, async () => {
     const script = `import("${specifier}").then((module) => console.log(...Object.keys(module)))`;

@@ -12,7 +12,7 @@ import {
   type Move,
   type Repair,
   revisionsOf,
-  solvedAt,
+  goalTimes,
 } from "../../engine/challenge.ts";
 import { labOfText } from "../../engine/guest/testing.ts";
 import { resultsOf, searchOf } from "../../engine/verify/search/testing.ts";
@@ -24,7 +24,7 @@ function expectToBreak(challenge: BreakChallenge, moves: readonly Move[]): void 
   assert(Array.isArray(actions), JSON.stringify(actions));
   const replay = replayOf(challenge.plot, actions);
   expect(replay.userActions).toHaveLength(moves.length);
-  expect(solvedAt(challenge, replay)).not.toBeNull();
+  expect(goalTimes(challenge, replay)).toHaveLength(challenge.goals.length);
 }
 
 function expectToFix(challenge: FixChallenge, repair: Repair): void {

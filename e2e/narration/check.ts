@@ -2,15 +2,9 @@
 import type { ReplayPlayer } from "../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly, type ReplayState } from "../../app/playback/replay/state.ts";
 import type { Micros } from "../../engine/index.ts";
-import {
-  instantsOf,
-  type Localized,
-  type Replay,
-  type SceneClaim,
-  type ShownScene,
-  type StoryScript,
-} from "../../engine/replay.ts";
-import { unrecordedIn } from "../../engine/story/recorded.ts";
+import { instantsOf, type Localized, type Replay, type ShownScene, type StoryScript } from "../../engine/replay.ts";
+import type { SceneClaim } from "../../engine/story/claims.ts";
+import { unrecordedIn } from "../../engine/harness/unrecorded.ts";
 import { HEADING_PHRASES, isTrue, OUTCOMES, PHRASES } from "./evaluate.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
 

@@ -14,7 +14,7 @@ import {
 import { type LeaseId, NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
-import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../systems/register/check/model.ts";
+import { REGISTER_MODEL, type RegisterInput, type RegisterOutput } from "../harness/register-model.ts";
 import { checkLinearizable, type HistoryOperation } from "./linearizability.ts";
 
 type StoreOp = HistoryOperation<StoreInput, StoreOutput>;

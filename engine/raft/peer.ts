@@ -41,7 +41,6 @@ export type {
   ReadOnlyMode,
   ReadState,
   Ready,
-  Restored,
   Sendable,
   StepError,
   WriteReport,

@@ -9,6 +9,7 @@ import { assert } from "../base/assert.ts";
 import { type Rng, rngFor } from "../base/rng.ts";
 import { type ConfChange, decodeConfChange } from "./conf-change.ts";
 import type { RaftEvent } from "./events.ts";
+import type { Restored } from "./interface.ts";
 import {
   createPeer,
   type Peer,
@@ -17,7 +18,6 @@ import {
   type PeerStart,
   type Persist,
   type RaftInput,
-  type Restored,
   restorePeer,
 } from "./peer.ts";
 import {

@@ -7,7 +7,7 @@ import { LOG_WINDOW } from "../trace/view.ts";
 import { stepsOf } from "./cases.ts";
 import { type Fact, firstAt, holdsAt } from "./facts.ts";
 import { recordReplay } from "./record-replay.ts";
-import { unrecordedIn } from "./recorded.ts";
+import { unrecordedIn } from "../harness/unrecorded.ts";
 import type { Replay } from "./replay.ts";
 import { ETCD, etcdctl } from "./scripts/etcd/parts.ts";
 

@@ -9,7 +9,7 @@ import { chapterOf, layOut } from "./chapter.ts";
 import { ESSENTIALS } from "./course.ts";
 import { holdsAt } from "./facts.ts";
 import { timeScaleOf } from "./pace.ts";
-import { unrecordedIn } from "./recorded.ts";
+import { unrecordedIn } from "../harness/unrecorded.ts";
 import { FENCING } from "./scripts/locks/fencing.ts";
 import { holds, wrote } from "./scripts/locks/parts.ts";
 import { solveChapter } from "./solved.ts";

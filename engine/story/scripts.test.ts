@@ -13,7 +13,7 @@ import { firstAt, holdsAt, programsAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
 import { timeScaleOf } from "./pace.ts";
 import { recordingAt } from "./record-replay.ts";
-import { unrecordedIn } from "./recorded.ts";
+import { unrecordedIn } from "../harness/unrecorded.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";

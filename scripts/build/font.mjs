@@ -17,7 +17,11 @@ const CHARACTERS = `${between(0x20, 0x7e)}${between(0xc0, 0xff)}\u00a0§°±µ·
 const subset = async (source, options) =>
   await (await import("subset-font")).default(readFileSync(source), CHARACTERS, options);
 
-/** The contents of `FONT_FILE`. Contextual forms are dropped, because they would turn a user's `->` into an arrow. */
+/**
+ * The contents of `FONT_FILE`. Contextual forms are dropped, because they would turn a user's `->` into an arrow.
+ *
+ * @internal The test of this file writes the font with it.
+ */
 export function webFont() {
   return subset(join(PACKAGE, "files/inter-latin-wght-normal.woff2"), {
     targetFormat: "woff2",

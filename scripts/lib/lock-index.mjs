@@ -34,9 +34,7 @@ export function lockIndexes(root = ROOT) {
     .sort();
   /** @param {{ files: RegExp, name: string }} index */
   const entriesOf = ({ files, name }) =>
-    paths
-      .filter((path) => files.test(path))
-      .map((path) => ({ key: path.replace(files, "$1"), path, name }));
+    paths.filter((path) => files.test(path)).map((path) => ({ key: path.replace(files, "$1"), path, name }));
   return Object.fromEntries(Object.entries(INDEXES).map(([kind, index]) => [kind, entriesOf(index)]));
 }
 

@@ -1,10 +1,22 @@
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import { ROOT } from "../lib/files.mjs";
-import { allSpecs, modulesLoadedBy, quickSpecs } from "./quick-specs.mjs";
+import { readText, ROOT } from "../lib/files.mjs";
+import { allSpecs, quickSpecs } from "./quick-specs.mjs";
 
 /** The engine has hundreds of modules, and compiling them would add half a minute to `npm test`. */
 const MODULES_MAX = 40;
+const RELATIVE_IMPORT = /^(?:import|export)(?! type)[^;]*?"(\.[^"]+\.(?:tsx?|mjs))";/gm;
+
+/**
+ * @param {string} file
+ * @returns {number} the project's modules that loading this file compiles
+ */
+function modulesLoadedBy(file) {
+  const found = new Set([file]);
+  for (const path of found)
+    for (const [, name = ""] of readText(path).matchAll(RELATIVE_IMPORT)) found.add(join(dirname(path), name));
+  return found.size;
+}
 
 it.each(quickSpecs())("%s has quick tests, so it does not import the engine", (file) => {
   expect(modulesLoadedBy(join(ROOT, file))).toBeLessThanOrEqual(MODULES_MAX);

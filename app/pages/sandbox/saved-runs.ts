@@ -79,7 +79,7 @@ export function keepRun(key: string): void {
   }
 }
 
-/** Forgets the runs in memory, as a reload does. Tests use this. */
+/** Forgets the runs in memory, as a reload does. @internal */
 export function forgetRuns(): void {
   inMemory.clear();
   keptInMemory = undefined;

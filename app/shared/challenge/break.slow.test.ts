@@ -1,6 +1,6 @@
 /** Every "Break it" challenge is solved by its solution, and neither by doing nothing nor by a plausible wrong attempt. */
 import { describe, expect, it } from "vitest";
-import { actionsOf, type BreakChallenge, costOf, goalTimes, type Move, solvedAt } from "../../../engine/challenge.ts";
+import { actionsOf, type BreakChallenge, costOf, goalTimes, type Move } from "../../../engine/challenge.ts";
 import { courseOf } from "../../../engine/outcomes.ts";
 import { activeLeader, holdsAt, instantsOf, lostWriteAt } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
@@ -21,7 +21,11 @@ function runOf(challenge: BreakChallenge, moves: readonly Move[], plot = challen
   const actions = actionsOf(challenge, moves);
   if (!Array.isArray(actions)) throw new Error(JSON.stringify(actions));
   const replay = replayOf(plot, actions);
-  return { replay, cost: costOf(challenge, actions), isSolved: solvedAt(challenge, replay) !== null };
+  return {
+    replay,
+    cost: costOf(challenge, actions),
+    isSolved: goalTimes(challenge, replay).length === challenge.goals.length,
+  };
 }
 
 /** A wrong attempt, the number of goals that it reaches, and a solution that differs from the file's. */
@@ -94,7 +98,7 @@ describe("a lost write is replaced in a log", () => {
 
   function copiesAfter(challenge: BreakChallenge, moves: readonly Move[]) {
     const { replay } = runOf(challenge, moves);
-    const at = solvedAt(challenge, replay)!;
+    const at = goalTimes(challenge, replay)[challenge.goals.length - 1]!;
     const { write, other } = lostWriteAt(replay, at)!;
     const countOf = (which: { entry: string; term?: number }) =>
       [0, 1, 2, 3].find((count) => holdsAt({ is: "copies", ...which, count }, replay, at));

@@ -69,7 +69,7 @@ async function stepsBack(): Promise<Measurement> {
 /** This process still holds what earlier benchmarks allocated, so memory is measured in another. */
 async function hourOfRenewals(): Promise<Measurement> {
   const program = join(import.meta.dirname, "own-memory-program.ts");
-  return (await runInNode(program, [], ["--import=tsx"])) as Measurement;
+  return (await runInNode(program, [])) as Measurement;
 }
 
 export function checkBenchmarks(): readonly Benchmark[] {

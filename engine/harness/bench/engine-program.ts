@@ -6,56 +6,20 @@
  */
 import type { Measurement } from "./benchmark.ts";
 import { measureCore } from "./core.ts";
-import { measureEtcdPuts, measurePutCost, measurePutMemory, measurePuts } from "./puts.ts";
-import { measureLabCases } from "./lab-stories.ts";
+import { measureEtcdPuts, measurePuts } from "./puts.ts";
+import { measureSlowestCase } from "./lab-stories.ts";
 import { makeRecording } from "./recordings.ts";
-import { measureRedis } from "./redis.ts";
 import { measureSeek } from "./seek.ts";
-import { measureSimulation } from "./simulation.ts";
-import {
-  measureProposalCoding,
-  measureStoreCheckpoint,
-  measureStoreMemory,
-  measureStorePuts,
-  measureStoreRange,
-  measureStoreReads,
-  measureStoreWatchers,
-} from "./store.ts";
+import { measureBareWrites, measureRecordedWrites } from "./simulation.ts";
 
 const BENCHMARKS: Readonly<Record<string, () => Measurement | Promise<Measurement>>> = {
-  "engine-idle": () => measureSimulation({ timing: "etcd", writesPerS: 0, entries: 0, recorded: false }),
-  "engine-writes": () => measureSimulation({ timing: "etcd", writesPerS: 10, entries: 0, recorded: false }),
-  "engine-idle-10k-entries": () =>
-    measureSimulation({ timing: "etcd", writesPerS: 0, entries: 10_000, recorded: false }),
-  "engine-writes-10k-entries": () =>
-    measureSimulation({ timing: "etcd", writesPerS: 10, entries: 10_000, recorded: false }),
-  "recorded-idle": () => measureSimulation({ timing: "etcd", writesPerS: 0, entries: 0, recorded: true }),
-  "recorded-writes": () => measureSimulation({ timing: "etcd", writesPerS: 10, entries: 0, recorded: true }),
-  "recorded-idle-10k-entries": () =>
-    measureSimulation({ timing: "etcd", writesPerS: 0, entries: 10_000, recorded: true }),
-  "recorded-writes-10k-entries": () =>
-    measureSimulation({ timing: "etcd", writesPerS: 10, entries: 10_000, recorded: true }),
-  "recorded-idle-paper-timing": () => measureSimulation({ timing: "paper", writesPerS: 0, entries: 0, recorded: true }),
+  "engine-writes": measureBareWrites,
+  "recorded-writes": measureRecordedWrites,
   core: measureCore,
   puts: measurePuts,
   "etcd-puts": measureEtcdPuts,
-  "puts-at-1m-entries": measurePutCost,
-  "put-wal-bytes": async () => (await measurePutMemory()).wal,
-  "put-allocated": async () => (await measurePutMemory()).allocated,
-  "put-allocations": async () => (await measurePutMemory()).allocations,
-  "put-retained": async () => (await measurePutMemory()).retained,
-  "store-puts": measureStorePuts,
-  "store-reads": measureStoreReads,
-  "store-range": measureStoreRange,
-  "store-watchers": measureStoreWatchers,
-  "store-checkpoint": measureStoreCheckpoint,
-  "store-memory": measureStoreMemory,
-  "proposal-coding": measureProposalCoding,
-  redis: measureRedis,
   seek: measureSeek,
-  "lab-stories": () => measureLabCases("median"),
-  "lab-stories-worst": () => measureLabCases("worst"),
-  "lab-stories-first": () => measureLabCases("first"),
+  "lab-stories-worst": measureSlowestCase,
 };
 
 async function main([name, argument]: readonly string[]): Promise<unknown> {

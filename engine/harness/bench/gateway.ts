@@ -53,7 +53,6 @@ export function gatewayBenchmarks(): readonly Benchmark[] {
     { name: "gateway-puts", ...rate, target: 500, ...node("perSecond") },
     { name: "gateway-put", ...latency, target: 20, ...node("medianMs") },
     { name: "gateway-page-puts", ...rate, target: 200, ...page("perSecond") },
-    { name: "gateway-page-put", ...latency, target: 60, ...page("medianMs") },
     { name: "gateway-memory", ...memory, budget: 5, requires: null, measure: hourOfRenewals },
     {
       name: "gateway-keys-memory",

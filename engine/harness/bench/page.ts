@@ -19,7 +19,6 @@ import { recordingOf } from "./engine.ts";
 import { measureFirstMistake, measureSearch, measureSecondWorker, measureSlowestCard } from "./find-failure.ts";
 import { land, LANDINGS, type Times } from "./first-pictures.ts";
 import { linkTo } from "./link.ts";
-import { measureCatalogue } from "./list.ts";
 import { markClass } from "./marking.ts";
 import { movingFrames } from "./moving-frames.ts";
 import type { RecordedRun } from "./recordings.ts";
@@ -111,8 +110,6 @@ export function pageBenchmarks(long: boolean): readonly Benchmark[] {
       requires: null,
       measure: inPage(movingFrames),
     },
-    wait("list-slow-4g", 1_000, (fixture) => measureCatalogue(fixture, "list")),
-    wait("story-from-list", 1_000, (fixture) => measureCatalogue(fixture, "story")),
     wait("slider-input", 100, (fixture) => sliderInput(fixture, "at once")),
     { ...wait("slider-prepared", 50, (fixture) => sliderInput(fixture, "prepared")), budget: null },
     wait("slider-crashes", 1_500, sliderCrashes),

@@ -65,7 +65,6 @@ class Member {
   readonly stamp: Stamp = { mono: 0, wall: 0, awake: 0 };
   readonly inbox: ProcessInput[] = [];
   readonly replica: Replica;
-  writtenBytes = 0;
   answered = 0;
   wakeAt: number | null = null;
 
@@ -76,10 +75,7 @@ class Member {
       wake: (awake) => {
         this.wakeAt = awake;
       },
-      append: (file, bytes) => {
-        this.writtenBytes += bytes.length;
-        this.disk.append(file, bytes);
-      },
+      append: (file, bytes) => this.disk.append(file, bytes),
       truncate: (file, length) => this.disk.truncate(file, length),
       remove: (file) => this.disk.remove(file),
       sync: (token) => {
@@ -186,7 +182,7 @@ function cost(cluster: PutCluster, count: number): number {
 }
 
 /** Runs two other clusters first, to warm up the JIT compiler. */
-function warmCluster(load: Load = REGISTER): PutCluster {
+function warmCluster(load: Load): PutCluster {
   for (let i = 0; i < 2; i += 1) new PutCluster(load).put(PUT_WORKLOAD.warmUpPuts);
   return new PutCluster(load);
 }
@@ -200,85 +196,4 @@ export function measureEtcdPuts(): Measurement {
   const cluster = warmCluster(ETCD);
   const rates = Array.from({ length: 5 }, () => 1_000_000 / cost(cluster, 10_000));
   return { value: median(rates), note: `batches of ${BATCH}, ${cluster.puts} puts; ${spread(rates)}` };
-}
-
-export function measurePutCost(): Measurement {
-  const WINDOW = 2_000;
-  const early: number[] = [];
-  warmCluster();
-  // A log is short for only one measurement window, so each sample uses a new cluster.
-  for (let i = 0; i < 15; i += 1) {
-    const cluster = new PutCluster();
-    cluster.put(1_000);
-    early.push(cost(cluster, WINDOW));
-  }
-  const old = new PutCluster();
-  old.put(1_000_000);
-  // The windows together span a snapshot interval, so that the cost of a snapshot is included.
-  const late = Array.from({ length: 15 }, () => cost(old, WINDOW));
-  const [at1k, at1m] = [median(early), median(late)];
-  return {
-    value: at1m / at1k,
-    note: `${at1k.toFixed(2)} µs per put at 1,000 entries, ${at1m.toFixed(2)} at 1,000,000`,
-  };
-}
-
-interface Memory {
-  readonly wal: Measurement;
-  readonly allocated: Measurement;
-  readonly allocations: Measurement;
-  readonly retained: Measurement;
-}
-
-declare const gc: (() => void) | undefined;
-
-export async function measurePutMemory(): Promise<Memory> {
-  const collect = present(gc, "node --expose-gc");
-  const heap = (): number => process.memoryUsage().heapUsed;
-  const outside = (): number => process.memoryUsage().arrayBuffers;
-  const cluster = warmCluster();
-  const COUNT = 10 * BATCH;
-  const allocated = Array.from({ length: 9 }, () => {
-    collect();
-    const before = heap();
-    cluster.put(BATCH);
-    return (heap() - before) / BATCH;
-  });
-  const wal = present(cluster.members[0], "a member");
-  const bytes = wal.writtenBytes;
-  const puts = cluster.puts;
-  cluster.put(COUNT);
-  const walBytes = (wal.writtenBytes - bytes) / (cluster.puts - puts);
-
-  collect();
-  const kept = heap() + outside();
-  cluster.put(200_000);
-  collect();
-  const retained = (heap() + outside() - kept) / 200_000;
-  const allocations = await countAllocations(() => cluster.put(COUNT));
-  return {
-    wal: { value: walBytes, note: `a value is ${VALUE_BYTES} bytes` },
-    allocated: { value: median(allocated), note: `all three members, ${spread(allocated)}` },
-    allocations: { value: allocations / COUNT, note: "all three members, every allocation sampled" },
-    retained: { value: retained, note: "growth of the heap over 200,000 puts, snapshots on" },
-  };
-}
-
-/** Counts the objects that `work` allocates, with V8's sampling heap profiler set to sample every allocation. */
-async function countAllocations(work: () => void): Promise<number> {
-  const { Session } = process.getBuiltinModule("node:inspector/promises");
-  const session = new Session();
-  session.connect();
-  await session.post("HeapProfiler.startSampling", {
-    samplingInterval: 8,
-    includeObjectsCollectedByMajorGC: true,
-    includeObjectsCollectedByMinorGC: true,
-  });
-  work();
-  const { profile } = (await session.post("HeapProfiler.stopSampling")) as unknown as {
-    /** One sample per allocation. */
-    readonly profile: { readonly samples: readonly unknown[] };
-  };
-  session.disconnect();
-  return profile.samples.length;
 }

@@ -8,17 +8,7 @@ import type { Command } from "../../sim/command.ts";
 import { InlineHost } from "../../sim/host.ts";
 import { Simulator } from "../../sim/simulator.ts";
 import { clientIds } from "../../systems/contract/cluster.ts";
-import type { TimingProfile } from "../../systems/contract/config.ts";
 import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
-
-interface Setting {
-  readonly timing: TimingProfile;
-  readonly writesPerS: number;
-  /** Log entries that are written before the measurement starts. */
-  readonly entries: number;
-  /** Whether to record as the page does: trace, hash, invariant checks, view state, checkpoints and frame deltas. */
-  readonly recorded: boolean;
-}
 
 /** A running simulation with an event counter. */
 interface CountedSimulation {
@@ -31,25 +21,23 @@ interface CountedSimulation {
 const SEED = 7;
 const SLICES = 9;
 const SLICE_MS = 400;
-const BURST = 50;
 const FRAME_MS = 1_000 / 60;
+const CONFIG = { ...DEFAULT_CONFIG, timing: "etcd" } as const;
+const WRITE_INTERVAL = 100 * MS;
 
-export async function measureSimulation({ timing, writesPerS, entries, recorded }: Setting): Promise<Measurement> {
-  const sim = recorded ? recordedSimulator(timing) : bareSimulator(timing);
+export const measureBareWrites = (): Promise<Measurement> => measureWrites(bareSimulator());
+/** Records as the page does: trace, hash, invariant checks, view state, checkpoints and frame deltas. */
+export const measureRecordedWrites = (): Promise<Measurement> => measureWrites(recordedSimulator());
+
+async function measureWrites(sim: CountedSimulation): Promise<Measurement> {
   await sim.runTo(5 * SECOND);
-  for (let written = 0; written < entries; written += BURST) {
-    for (let i = 0; i < BURST; i += 1) sim.write(`fill ${written + i}`);
-    // The client writes sequentially, so each burst needs time to complete.
-    await sim.runTo(sim.now() + BURST * 150 * MS);
-  }
   let writes = 0;
-  const step = writesPerS === 0 ? 100 * MS : SECOND / writesPerS;
   const slice = async (): Promise<{ readonly rate: number; readonly events: number }> => {
     const [spent, from, n] = [stopwatch(), sim.now(), sim.events()];
     while (spent() < SLICE_MS) {
       for (let i = 0; i < 100; i += 1) {
-        if (writesPerS > 0) sim.write(`value ${(writes += 1)}`);
-        await sim.runTo(sim.now() + step);
+        sim.write(`value ${(writes += 1)}`);
+        await sim.runTo(sim.now() + WRITE_INTERVAL);
       }
     }
     const ms = spent();
@@ -65,11 +53,10 @@ export async function measureSimulation({ timing, writesPerS, entries, recorded 
   return { value: median(rates), note: `${events} events per simulated second; ${spread(rates)}` };
 }
 
-function bareSimulator(timing: TimingProfile): CountedSimulation {
-  const config = { ...DEFAULT_CONFIG, timing };
-  const sim = new Simulator(simulatorConfig({ seed: SEED, config }), null);
+function bareSimulator(): CountedSimulation {
+  const sim = new Simulator(simulatorConfig({ seed: SEED, config: CONFIG }), null);
   const host = new InlineHost(build);
-  const client = present(clientIds(config)[0], "a client");
+  const client = present(clientIds(CONFIG)[0], "a client");
   return {
     runTo: (at) => sim.runInline(host, at),
     now: () => sim.now,
@@ -81,10 +68,9 @@ function bareSimulator(timing: TimingProfile): CountedSimulation {
   };
 }
 
-function recordedSimulator(timing: TimingProfile): CountedSimulation {
-  const config = { ...DEFAULT_CONFIG, timing };
-  const run = new Run({ seed: SEED, config });
-  const client = present(clientIds(config)[0], "a client");
+function recordedSimulator(): CountedSimulation {
+  const run = new Run({ seed: SEED, config: CONFIG });
+  const client = present(clientIds(CONFIG)[0], "a client");
   let drawnAt = performance.now();
   return {
     runTo: async (at) => {

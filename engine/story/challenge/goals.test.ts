@@ -6,7 +6,7 @@ import { recordReplay } from "../record-replay.ts";
 import { paused } from "../scripts/facts.ts";
 import { labPlot } from "../scripts/locks/parts.ts";
 import type { BreakChallenge, Goal } from "./challenge.ts";
-import { goalTimes, solvedAt } from "./goals.ts";
+import { goalTimes } from "./goals.ts";
 
 const plot = labPlot(labOf("redis-token", "published", [who(0), who(0.5)], LONG, { servers: 1 }), 6, [
   at(1, { type: "pause", process: A }),
@@ -22,9 +22,7 @@ const secondsOf = (...goals: readonly Goal[]) => goalTimes(challengeOf(...goals)
 
 it("goals count only in their order", () => {
   expect(secondsOf(EARLY, LATE)).toEqual([1, 3]);
-  expect(solvedAt(challengeOf(EARLY, LATE), replay)).toBe(3 * SECOND);
   expect(secondsOf(LATE, EARLY)).toEqual([3]);
-  expect(solvedAt(challengeOf(LATE, EARLY), replay)).toBeNull();
 });
 
 it("a goal counts only from its earliest time", () => {

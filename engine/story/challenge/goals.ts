@@ -16,11 +16,6 @@ export function goalTimes({ goals, plot }: BreakChallenge, replay: Replay): Micr
   return times;
 }
 
-/** Null unless every goal is reached. */
-export function solvedAt(challenge: BreakChallenge, replay: Replay): Micros | null {
-  return goalTimes(challenge, replay)[challenge.goals.length - 1] ?? null;
-}
-
 /** For how long the goal's fact has held without a break. */
 export function heldFor({ when }: Goal, replay: Replay, at: Micros): Micros {
   const instants = [0, ...instantsOf(replay)].filter((one) => one <= at);

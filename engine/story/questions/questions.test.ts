@@ -8,7 +8,7 @@ import { chapterOf } from "../chapter.ts";
 import { always, never, type SceneClaim, temporalOf, violatedAt, witnessedAt } from "../claims.ts";
 import { CONTROLS } from "../controls/index.ts";
 import { any, holdsAt, not } from "../facts.ts";
-import { unrecordedIn } from "../recorded.ts";
+import { unrecordedIn } from "../../harness/unrecorded.ts";
 import type { Replay, TimeSpan } from "../replay.ts";
 import { confirmed, LEADERLESS } from "../scripts/facts.ts";
 import { solveChapter } from "../solved.ts";

@@ -32,7 +32,7 @@ it("no two programs share a name", () => {
 });
 
 it("an undeclared event does not compile", () => {
-  type Taken = Parameters<SimCore["tell"]>[1];
+  type Taken = Parameters<SimCore["emit"]>[1];
   expectTypeOf<Parameters<NonNullable<Out["emit"]>>[0]>().toEqualTypeOf<Taken>();
   expectTypeOf<{ type: "held-back"; on: true }>().toExtend<Taken>();
   expectTypeOf<{ type: "held-back" }>().not.toExtend<Taken>();

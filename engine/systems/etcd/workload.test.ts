@@ -7,7 +7,7 @@ import { DEFAULT_CONFIG } from "../../scenario/config.ts";
 import { InlineHost } from "../../sim/host.ts";
 import { Simulator, type SimulatorConfig } from "../../sim/simulator.ts";
 import { TraceHash } from "../../trace/hash.ts";
-import { FakeEtcd, FakeStore, NO_BUGS } from "./check/fake-etcd.ts";
+import { FakeEtcd, FakeStore, NO_BUGS } from "../../harness/fake-etcd.ts";
 
 const END = 6 * SECOND;
 

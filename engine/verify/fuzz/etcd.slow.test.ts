@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
 import type { SystemRegistry } from "../../scenario/registry.ts";
 import { ALL_SYSTEMS } from "../../scenario/systems.ts";
-import { FakeEtcd, FakeStore, type BugRates, NO_BUGS } from "../../systems/etcd/check/fake-etcd.ts";
+import { FakeEtcd, FakeStore, type BugRates, NO_BUGS } from "../../harness/fake-etcd.ts";
 import { fuzzCluster } from "./cluster.ts";
 
 /** One fake member, n1, which keeps its store through crashes. */

@@ -1,7 +1,8 @@
 /** Runs every lock program, and checks its pseudo-code against the moves that it really makes. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../../engine/base/units.ts";
-import { LAB_CASES, linesOfMove, type Move, moveKey, verdictOf } from "../../../../engine/lock-labs.ts";
+import type { Move } from "../../../../engine/labs/threads.ts";
+import { LAB_CASES, linesOfMove, moveKey, verdictOf } from "../../../../engine/lock-labs.ts";
 import { programOf } from "../../../../engine/labs/config.ts";
 import { LAST_REVISION } from "../../../../engine/labs/locks/by-hand/terminals.ts";
 import { A, at, B, before, labOf, N1, who } from "../../../../engine/labs/stories/parts.ts";

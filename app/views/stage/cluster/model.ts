@@ -1,13 +1,5 @@
-/** Turns the state of a cluster into the view models of its members and partitions, for replays and live runs. */
-import {
-  type ClusterState,
-  isDown,
-  isQuorum,
-  type MemberState,
-  placeIn,
-  type ProcessId,
-  sidesOf,
-} from "../../../../engine/index.ts";
+/** Turns the state of a cluster into the view models of its members, for replays and live runs. */
+import { type ClusterState, isDown, type MemberState, placeIn, type ProcessId } from "../../../../engine/index.ts";
 import type { MemberStrings } from "./strings.ts";
 
 /** `isolated` is a leader that cannot reach a quorum. */
@@ -64,28 +56,4 @@ function voteText({ role, liveness, votes, votedFor }: MemberState, { conf }: Cl
   if ((role === "candidate" || role === "leader") && liveness === "running" && votes)
     return strings.votes(votes, conf.voters.length);
   return role === "follower" && !isDown(liveness) && votedFor ? strings.votedFor(votedFor) : null;
-}
-
-export interface SideModel {
-  readonly ids: readonly ProcessId[];
-  /** The number of its voters that are running. */
-  readonly count: number;
-  /** Undefined where the servers hold no elections. */
-  readonly hasQuorum: boolean | undefined;
-  readonly label: string;
-}
-
-/** The sides of a partition, in the order of their first members. Empty if the cluster is connected. */
-export function sideModels({ members, cuts, conf }: ClusterState, strings: MemberStrings): SideModel[] {
-  const voters = [...new Set([...conf.voters, ...conf.votersOutgoing])];
-  const elects = members.some((member) => member.host === undefined && member.conf !== null);
-  return sidesOf(
-    members.map(({ id }) => id),
-    cuts,
-  ).map((ids) => {
-    const isHere = (voter: ProcessId): boolean =>
-      ids.includes(voter) && members.some(({ id, liveness }) => id === voter && liveness === "running");
-    const [count, hasQuorum] = [voters.filter(isHere).length, elects ? isQuorum(conf, isHere) : undefined];
-    return { ids, count, hasQuorum, label: strings.side(count, voters.length, hasQuorum) };
-  });
 }

@@ -23,8 +23,6 @@ export const MEMBERS_EN = {
   votes: (has: number, of: number) => `${has} of ${of} ${of === 1 ? "vote" : "votes"}`,
   votedFor: (id: string) => `voted ${id}`,
   lostQuorum: "lost quorum",
-  side: (has: number, of: number, hasQuorum: boolean | undefined) =>
-    `${has} of ${of}${hasQuorum === undefined ? " on this side" : hasQuorum ? ": quorum" : ": no quorum"}`,
 };
 
 export type MemberStrings = typeof MEMBERS_EN;

@@ -92,8 +92,6 @@ export const ZH: typeof EN = {
   label: (id, details) => `${id}：${details.join("，")}`,
   votedFor: (id) => `投给 ${id}`,
   lostQuorum: "已失去多数派",
-  side: (has, of, hasQuorum) =>
-    `${of} 台中的 ${has} 台${hasQuorum === undefined ? "在这一边" : hasQuorum ? "：多数派" : "：不足多数派"}`,
   clickServer: "点击服务器让它宕机。",
   moreFaults: "更多故障",
   crashHolder: "让持有者宕机",

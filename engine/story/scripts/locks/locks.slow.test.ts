@@ -6,7 +6,7 @@ import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
 import type { Command } from "../../../sim/command.ts";
 import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
-import { unrecordedIn } from "../../recorded.ts";
+import { unrecordedIn } from "../../../harness/unrecorded.ts";
 import { recordReplay } from "../../record-replay.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";

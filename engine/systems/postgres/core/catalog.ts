@@ -26,7 +26,10 @@ export function isInCatalog(kind: NameKind, name: string): boolean {
   });
 }
 
-/** @param entries strings of the form `KIND NAME` */
+/**
+ * @param entries strings of the form `KIND NAME`
+ * @internal The test of this file writes `catalog-filter.ts` with it.
+ */
 export function filterOf(entries: readonly string[]): string {
   const digits = new Uint8Array(DIGITS);
   for (const bit of entries.flatMap(positionsOf)) {

@@ -5,7 +5,7 @@
  * reconnects automatically. A command that was sent but not answered has an unknown outcome: it is reported as lost and
  * never resent.
  */
-import { type Micros, MS } from "../../../base/units.ts";
+import type { Micros } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import type { ConnectionId, Out, ProcessInput } from "../../../sim/process.ts";
 import { bytesToText, textToBytes } from "./bytes.ts";
@@ -58,8 +58,6 @@ export interface RedisConnCheckpoint {
   /** The time of the connect timeout or of the next reconnection attempt. */
   readonly dueAt: Micros | null;
 }
-
-export const DEFAULT_CONN: Omit<RedisConnConfig, "name"> = { timeout: 2_000 * MS, reconnectAfter: 200 * MS };
 
 export class RedisConn {
   readonly #config: RedisConnConfig;

@@ -6,7 +6,7 @@ import type { TraceEvent } from "../../../sim/events.ts";
 import { InlineHost } from "../../../sim/host.ts";
 import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
 import { Simulator, type SimulatorSnapshot } from "../../../sim/simulator.ts";
-import { type ConnEvent, DEFAULT_CONN, RedisConn, type RedisConnCheckpoint } from "./client.ts";
+import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./client.ts";
 import type { RedisPeer, RedisServerConfig } from "./config.ts";
 import type { RedisEvent, SentinelEvent } from "./events.ts";
 import type { RedisReply } from "./reply.ts";
@@ -41,7 +41,7 @@ class TestClient implements Process {
     let conn = this.#conns.get(server);
     if (conn === undefined) {
       const name = `${this.#env.id}/${this.#incarnation}/${server}`;
-      conn = new RedisConn({ ...DEFAULT_CONN, name }, server as ProcessId, this.#env.out);
+      conn = new RedisConn({ name, timeout: 2 * SECOND, reconnectAfter: 200 * MS }, server as ProcessId, this.#env.out);
       this.#conns.set(server, conn);
     }
     return conn;

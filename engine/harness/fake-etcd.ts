@@ -2,13 +2,13 @@
  * A test double: a single process that serves etcd's API from an in-memory store, without a log or peers. It can inject
  * bugs at given rates, to test the clients and the history checkers.
  */
-import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
-import type { ConnectionId, Env, Out, Process, ProcessInput } from "../../../sim/process.ts";
-import { etcdError } from "../core/api/errors.ts";
-import type { LeaseId } from "../core/api/ids.ts";
-import * as m from "../core/api/messages.ts";
-import type { ClientFrame, ServerFrame } from "../core/api/methods.ts";
-import { create } from "../core/api/proto.ts";
+import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput } from "../sim/process.ts";
+import { etcdError } from "../systems/etcd/core/api/errors.ts";
+import type { LeaseId } from "../systems/etcd/core/api/ids.ts";
+import * as m from "../systems/etcd/core/api/messages.ts";
+import type { ClientFrame, ServerFrame } from "../systems/etcd/core/api/methods.ts";
+import { create } from "../systems/etcd/core/api/proto.ts";
 import {
   EMPTY_STORE,
   ETCD_MODEL,
@@ -19,7 +19,7 @@ import {
   type StoreInput,
   type StoreOutput,
   type StoreState,
-} from "./model.ts";
+} from "../systems/etcd/check/model.ts";
 
 /** Rates in parts per million. */
 export interface BugRates {

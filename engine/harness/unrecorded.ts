@@ -2,11 +2,11 @@
  * Finds facts that a replay has no data for. A replay omits what its stage does not show, so a claim about such data
  * would be vacuous.
  */
-import { type Fact, hasFile, isDetailed } from "./facts.ts";
-import { PROGRAM_EVALUATORS } from "./facts/programs.ts";
-import { STORE_EVALUATORS } from "./facts/store.ts";
-import type { Replay } from "./replay.ts";
-import { CARDS_MAX } from "./lab-replay.ts";
+import { type Fact, hasFile, isDetailed } from "../story/facts.ts";
+import { PROGRAM_EVALUATORS } from "../story/facts/programs.ts";
+import { STORE_EVALUATORS } from "../story/facts/store.ts";
+import type { Replay } from "../story/replay.ts";
+import { CARDS_MAX } from "../story/lab-replay.ts";
 
 const OMITTED_IN_A_CROWD: ReadonlySet<Fact["is"]> = new Set([
   ...(["before", "called", "repeats", "knows", "sees", "writing", "lease", "left", "renewed", "expired"] as const),

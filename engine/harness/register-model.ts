@@ -2,8 +2,8 @@
  * A linearizability model of one key, with the conditional writes that locks use. It suits Redis, whose keys are
  * independent.
  */
-import { unreachable } from "../../../base/assert.ts";
-import type { SequentialModel } from "../../../check/linearizability.ts";
+import { unreachable } from "../base/assert.ts";
+import type { SequentialModel } from "../check/linearizability.ts";
 
 export type RegisterInput =
   | { readonly type: "get"; readonly key: string }
