@@ -17,8 +17,8 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** @returns {Promise<Artifacts>} */
 export async function findArtifacts() {
   if (existsSync(join(ROOT, "scripts"))) {
-    (await import("../scripts/lib/install.mjs")).prepareCheckout();
-    return (await import("../scripts/build/on-demand.mjs")).onDemand();
+    (await import("../scripts/lib/install.ts")).prepareCheckout();
+    return (await import("../scripts/build/on-demand.ts")).onDemand();
   }
   return {
     site: async () => folderSite(packaged("dist")),

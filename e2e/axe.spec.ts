@@ -1,7 +1,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { SEED } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { expect, hold, test } from "./harness.ts";
 import { openMenu } from "./header.ts";
 import { animationsEnded } from "./layout/check.ts";
 
@@ -65,12 +65,7 @@ for (const [i, subject] of ["raft", "etcd", "locks"].entries()) {
 }
 
 test("every element has an accessible name while the remaining strings are still loading", async ({ page }) => {
-  let release = (): void => {};
-  const held = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/en-[^/]*\.js$/u, async (route) => {
-    await held;
-    await route.continue();
-  });
+  const release = await hold(page, /\/en-[^/]*\.js$/u);
   await page.goto(`/?seed=${SEED}&speed=1&autoplay=1&lang=en`);
   // The timeline loads together with the strings, but the first picture and the playback controls do not wait for them.
   await expect(page.getByRole("status", { name: "Virtual time" })).not.toHaveText("0.000");

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { sample, shape } from "../engine/harness/own-locks/samples.ts";
-import { ROOT } from "../scripts/lib/files.mjs";
+import { ROOT } from "../scripts/lib/files.ts";
 import type { Report } from "../app/cli/check/report.ts";
 import { expectLoadedHash } from "./cluster.ts";
 import { expect, type Installed, test } from "./installed.ts";

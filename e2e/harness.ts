@@ -96,3 +96,14 @@ export async function openSandboxed(page: Page, query: string, width: number): P
   await page.goto(HOST);
   return page.frameLocator("iframe");
 }
+
+/**
+ * Holds back the page's requests for these files.
+ *
+ * @returns a function that lets them arrive
+ */
+export async function hold(page: Page, files: RegExp | string): Promise<() => void> {
+  const { promise: released, resolve } = Promise.withResolvers<void>();
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return resolve;
+}

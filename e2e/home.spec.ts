@@ -1,7 +1,7 @@
 /** The home page: a recorded first picture, which the live engine continues. */
 import type { Page } from "@playwright/test";
 import { member, virtualTime } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { expect, hold, test } from "./harness.ts";
 import { atEachSize, expectCleanLayout } from "./layout/check.ts";
 import { expectSeen, visibleWords } from "./layout/seen.ts";
 
@@ -15,9 +15,7 @@ const announcement = (page: Page) => page.locator("[data-announcements]");
 
 /** @returns a function that lets the engine's download finish */
 async function openWithoutEngine(page: Page) {
-  let arrive = (): void => undefined;
-  const late = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route(ENGINE, (route) => late.then(() => route.continue()));
+  const arrive = await hold(page, ENGINE);
   await page.goto("/", { waitUntil: "commit" });
   await expect(member(page, "n1")).toBeVisible();
   await expect(page.getByText("Starting…")).toBeVisible();

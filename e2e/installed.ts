@@ -3,7 +3,7 @@ import type { SpawnSyncReturns } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { spawnSync } from "cross-spawn";
-import { ROOT } from "../scripts/lib/files.mjs";
+import { ROOT } from "../scripts/lib/files.ts";
 import { expect, test as base } from "./harness.ts";
 
 export { expect };

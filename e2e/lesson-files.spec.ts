@@ -1,6 +1,6 @@
 /** A lesson's size budget is computed from the files that its page names, so the lesson must need no others. */
 import { join } from "node:path";
-import { lessonFiles } from "../scripts/build/budgets.mjs";
+import { lessonFiles } from "../scripts/build/budgets.ts";
 import { FAST } from "./clock.ts";
 import { expect, test } from "./harness.ts";
 import { nextButton } from "./lesson.ts";

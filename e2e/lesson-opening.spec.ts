@@ -1,16 +1,14 @@
 /** What a lesson's page shows before its scripts arrive, and which engine it loads after them. */
 import type { Page } from "@playwright/test";
 import { present } from "../engine/base/assert.ts";
-import { expect, test } from "./harness.ts";
+import { expect, hold, test } from "./harness.ts";
 import { sceneOf } from "./lesson.ts";
 
 const opening = (page: Page) => page.locator("img.opening");
 
 /** @returns a function that lets the scripts arrive */
 async function openWithoutScripts(page: Page, url: string): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/assets\/.*\.js$/, (route) => released.then(() => route.continue()));
+  const release = await hold(page, /\/assets\/.*\.js$/);
   await page.goto(url, { waitUntil: "commit" });
   await expect(page.locator(".coming")).toBeVisible();
   return release;

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
-import { listFiles, readText, ROOT } from "../scripts/lib/files.mjs";
+import { listFiles, readText, ROOT } from "../scripts/lib/files.ts";
 import { section } from "./header.ts";
 import { expect, type Installed, test } from "./installed.ts";
 import { variantOf } from "./tiers.ts";

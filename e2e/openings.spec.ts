@@ -6,8 +6,7 @@ import { expect, test } from "./harness.ts";
 /** @returns a function that lets the engines arrive, and gives the names of those that were requested */
 async function openWithoutEngine(page: Page, query: string) {
   const engines: string[] = [];
-  let arrive = (): void => undefined;
-  const late = new Promise<void>((resolve) => (arrive = resolve));
+  const { promise: late, resolve: arrive } = Promise.withResolvers<void>();
   await page.route(/worker-program/, async (route) => {
     engines.push(/program-(etcd|site)-/.exec(route.request().url())?.[1] ?? "register");
     await late;

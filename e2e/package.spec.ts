@@ -8,7 +8,7 @@ import type { Page } from "@playwright/test";
 import { spawn } from "cross-spawn";
 import { TestGrpcClient } from "../engine/harness/gateway/client.ts";
 import { launch, WITH_PAGE } from "../engine/harness/gateway/launch.ts";
-import { listFiles, ROOT } from "../scripts/lib/files.mjs";
+import { listFiles, ROOT } from "../scripts/lib/files.ts";
 import { leader } from "./cluster.ts";
 import { expect, install, type Installed, npm, packageIn, scratchFolder, test } from "./installed.ts";
 import { HAS_V7, linkNamed } from "./links/corpus.ts";

@@ -2,7 +2,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { openPanel, pause, shareLink, virtualTime } from "./cluster.ts";
-import { EMBED_FILE, expect, test } from "./harness.ts";
+import { EMBED_FILE, expect, hold, test } from "./harness.ts";
 import { chooseInMenu, menuButton, openMenu, section } from "./header.ts";
 
 test("the selected system survives a reload and a link, and outgoing links keep the language and theme", async ({
@@ -78,9 +78,7 @@ test("the language and theme that the user chooses survive a reload", async ({ p
  * @returns a function that lets the code arrive, and waits for the page
  */
 async function openSlowly(page: Page): Promise<() => Promise<void>> {
-  let arrive = (): void => {};
-  const arrived = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route("**/etcd-page-*.js", (route) => arrived.then(() => route.continue()));
+  const arrive = await hold(page, "**/etcd-page-*.js");
   await page.goto("/?sandbox=etcd", { waitUntil: "commit" });
   // The run has opened, so this is the last frame that stands in for the page.
   await expect(page.locator("main[data-sandbox=etcd]")).toBeVisible();

@@ -2,7 +2,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
-import { remove, ROOT } from "../scripts/lib/files.mjs";
+import { remove, ROOT } from "../scripts/lib/files.ts";
 
 /** The folder of the site under test. */
 export const SITE = process.env["E2E_SITE"] ?? join(ROOT, "dist");

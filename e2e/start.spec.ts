@@ -1,8 +1,8 @@
 import { cp, mkdtemp, readdir, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { listFiles, readJson, readText, remove, ROOT } from "../scripts/lib/files.mjs";
-import { run, start } from "../scripts/lib/process.mjs";
+import { listFiles, readJson, readText, remove, ROOT } from "../scripts/lib/files.ts";
+import { run, start } from "../scripts/lib/process.ts";
 import { leader, member, members, currentLeader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";

@@ -1,7 +1,7 @@
 /** The stills that the home, Raft and etcd pages show until their scripts arrive. */
 import type { Page } from "@playwright/test";
 import { member } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { expect, hold, test } from "./harness.ts";
 
 const SCRIPTS = /assets\/(?!_virtual_worker).*\.js/;
 const ENGINE = /worker-program/;
@@ -9,14 +9,6 @@ const CRASHED = "The cluster has no leader.";
 
 const still = (page: Page) => page.locator(".still");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-
-/** @returns a function that lets those files arrive */
-async function hold(page: Page, files: RegExp): Promise<() => void> {
-  let arrive = (): void => undefined;
-  const late = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route(files, (route) => late.then(() => route.continue()));
-  return arrive;
-}
 
 async function openStill(page: Page, query: string) {
   const scripts = await hold(page, SCRIPTS);

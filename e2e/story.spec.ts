@@ -3,7 +3,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { REAL_TIME } from "./clock.ts";
 import { leader, member } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { expect, hold, test } from "./harness.ts";
 import { chooseFault, nextButton, openScenes, sceneOf as scene } from "./lesson.ts";
 
 // The quick tier's site has no page for each story.
@@ -24,17 +24,13 @@ async function openStill(page: Page, address = FIRST_STORY): Promise<void> {
 test("a story plays before the engine has loaded, and a click on the leader waits for the engine", {
   tag: "@quick",
 }, async ({ page }) => {
-  let arrive = (): void => undefined;
-  const late = new Promise<void>((resolve) => {
-    arrive = resolve;
-  });
   const imported: string[] = [];
   page.on(
     "request",
     (request) =>
       /\/(?:assets|engines)\/(?!home-|main-|first-|rolldown)/.test(request.url()) && imported.push(request.url()),
   );
-  await page.route(/\/engines\//, (route) => late.then(() => route.continue()));
+  const arrive = await hold(page, /\/engines\//);
   await page.goto(FIRST_STORY, { waitUntil: "commit" });
   await expect(page.locator("[aria-live]")).toContainText("Scene 1: A gets the lock.");
   await expect(page.locator("[data-folded]")).toHaveCount(1);

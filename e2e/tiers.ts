@@ -1,7 +1,7 @@
 import type { TestDetails } from "@playwright/test";
 
 /**
- * Puts a test into the long tier. CI must test the same feature, which `scripts/test/tiers.mjs` checks. A test in a loop
+ * Puts a test into the long tier. CI must test the same feature, which `scripts/test/tiers.ts` checks. A test in a loop
  * needs only the tag `@long`, if another of that loop's tests runs in CI.
  *
  * @param title the beginning of the title of a test in the quick or the full tier

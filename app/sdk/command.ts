@@ -1,4 +1,4 @@
-/** The SDK's command type. `scripts/build/sdk.mjs` replaces it with one generated from the engine's schema. */
+/** The SDK's command type. `scripts/build/sdk.ts` replaces it with one generated from the engine's schema. */
 import type { Command, ProcessId } from "../../engine/index.ts";
 
 /** A host page uses plain strings as process ids. */

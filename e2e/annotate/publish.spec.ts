@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
-import { ROOT } from "../../scripts/lib/files.mjs";
+import { ROOT } from "../../scripts/lib/files.ts";
 import { serveMkDocs } from "../embed/mkdocs.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { printedAddress } from "../program.ts";

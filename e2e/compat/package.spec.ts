@@ -1,7 +1,7 @@
 /** The documented exports, types and command-line flags. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { run, runPackage, TOOLS } from "../../scripts/lib/process.mjs";
+import { run, runPackage, TOOLS } from "../../scripts/lib/process.ts";
 import { words } from "./surface.ts";
 
 for (const [specifier, names] of Object.entries({

@@ -1,6 +1,6 @@
 /** The site and the package open what users of release b99a8e8b have stored. */
 import { join } from "node:path";
-import { readText, write } from "../../scripts/lib/files.mjs";
+import { readText, write } from "../../scripts/lib/files.ts";
 import { serveFolder } from "../embed/host.ts";
 import { expect, test } from "../installed.ts";
 import { storedBy } from "../links/stored.ts";

@@ -63,9 +63,9 @@ export const test = base.extend<{ readonly hosts: Hosts }>({
       headers,
       examples: `${theirs}/examples/`,
       hold() {
-        let release = (): void => {};
-        released = new Promise((resolve) => (release = resolve));
-        return release;
+        const { promise, resolve } = Promise.withResolvers<void>();
+        released = promise;
+        return resolve;
       },
       page(body, lang = "en") {
         const path = `/${pages.size}.html`;

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { write } from "../../scripts/lib/files.mjs";
+import { write } from "../../scripts/lib/files.ts";
 import { installCondaTool, succeed } from "./tools.ts";
 
 const NAME = "outage";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FrameLocator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
-import { listFiles, readText, write } from "../../scripts/lib/files.mjs";
+import { listFiles, readText, write } from "../../scripts/lib/files.ts";
 import { chooseInMenu } from "../header.ts";
 import { SITE } from "../site.ts";
 import { expect, serveFolder, test } from "./host.ts";

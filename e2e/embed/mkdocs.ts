@@ -1,6 +1,6 @@
 /** Builds and serves a site with the real MkDocs Material. */
 import { join } from "node:path";
-import { write } from "../../scripts/lib/files.mjs";
+import { write } from "../../scripts/lib/files.ts";
 import { serveFolder } from "./host.ts";
 import { installPythonTool, succeed } from "./tools.ts";
 

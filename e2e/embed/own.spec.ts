@@ -3,7 +3,7 @@ import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { LINK_LIMITS } from "../../engine/index.ts";
-import { write } from "../../scripts/lib/files.mjs";
+import { write } from "../../scripts/lib/files.ts";
 import { unpack } from "../links/page-facts.mjs";
 import { DIST, eventsOf, expect, test } from "./host.ts";
 import { OUTAGE, releasedLink, storyFile, storyLink } from "./stories.ts";

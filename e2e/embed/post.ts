@@ -1,7 +1,7 @@
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { write } from "../../scripts/lib/files.mjs";
+import { write } from "../../scripts/lib/files.ts";
 import { SITE } from "../site.ts";
 
 /** Writes `post.html` around pasted code: a reveal.js deck for a slide, and otherwise an article. Returns its file URL. */

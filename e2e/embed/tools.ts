@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "@playwright/test";
-import { digest, readText, remove, ROOT } from "../../scripts/lib/files.mjs";
-import { run } from "../../scripts/lib/process.mjs";
+import { digest, readText, remove, ROOT } from "../../scripts/lib/files.ts";
+import { run } from "../../scripts/lib/process.ts";
 
 const PINS = join(ROOT, "e2e/embed/tools");
 const CACHE = join(ROOT, ".tmp/tools");

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { runPackage, TOOLS } from "../../scripts/lib/process.mjs";
+import { runPackage, TOOLS } from "../../scripts/lib/process.ts";
 
 const HOST = `import { mount } from "lockstep/embed";
 import "lockstep/embed/element";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { policyFor, snippetFor, YOUR_SITE } from "../../app/features/share/embed/snippets.ts";
-import { readText, write } from "../../scripts/lib/files.mjs";
+import { readText, write } from "../../scripts/lib/files.ts";
 import { hashIn } from "../cluster.ts";
 import { DIST, listen, serveFolder } from "../embed/host.ts";
 import { writePage } from "../embed/post.ts";

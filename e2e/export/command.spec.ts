@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { folderSite, listen, siteHandler } from "../../bin/server.mjs";
-import { listFiles, readText } from "../../scripts/lib/files.mjs";
+import { listFiles, readText } from "../../scripts/lib/files.ts";
 import { member } from "../cluster.ts";
 import { expect, test } from "../installed.ts";
 import { linkNamed } from "../links/corpus.ts";

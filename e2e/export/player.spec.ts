@@ -2,7 +2,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { embedBlocks } from "../../scripts/build/budgets.mjs";
+import { embedBlocks } from "../../scripts/build/budgets.ts";
 import { member } from "../cluster.ts";
 import { DIST, expect, test } from "../embed/host.ts";
 import { scratchFolder } from "../installed.ts";

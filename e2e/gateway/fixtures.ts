@@ -1,6 +1,6 @@
 /** Playwright fixtures that serve the gateway's page and run real client programs against it. */
 import type { ChildProcess } from "node:child_process";
-import { start as spawn, which } from "../../scripts/lib/process.mjs";
+import { start as spawn, which } from "../../scripts/lib/process.ts";
 import { findEtcd } from "../../engine/harness/conformance/etcd/installed.ts";
 import { launch, type LaunchedGateway, WITH_PAGE } from "../../engine/harness/gateway/launch.ts";
 import { NEWEST } from "../../engine/systems/etcd/core/releases.ts";

@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
-import { externalData } from "../../scripts/test/runners.mjs";
+import { externalData } from "../../scripts/test/runners.ts";
 import { expect, test } from "../installed.ts";
 
 test.describe.configure({ timeout: 900_000 });

@@ -6,7 +6,7 @@ import { inflateRawSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
 import { filesIn } from "../../bin/server.mjs";
 import { TestGrpcClient } from "../../engine/harness/gateway/client.ts";
-import { ROOT } from "../../scripts/lib/files.mjs";
+import { ROOT } from "../../scripts/lib/files.ts";
 import { expectLoadedHash, hashIn, leader, openPanel } from "../cluster.ts";
 import { expect } from "../harness.ts";
 import { test } from "./fixtures.ts";

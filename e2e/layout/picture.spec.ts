@@ -10,7 +10,7 @@ import { marksIn } from "../../app/views/stage/stack/picture/face-tree.ts";
 import { incidentFace } from "../../app/views/stage/stack/picture/faces/incident.ts";
 import { SHARE_BEFORE } from "../../app/views/stage/stack/picture/marks.ts";
 import { ScriptedRun } from "../../app/views/stage/stack/testing.ts";
-import { expect, test } from "../harness.ts";
+import { expect, hold, test } from "../harness.ts";
 import { scrolling } from "../picture.ts";
 import { expectCleanLayout } from "./check.ts";
 import { textOf } from "./fit/defects.ts";
@@ -113,9 +113,7 @@ test.describe(() => {
   test.use({ hasInter: true, viewport: { width: 1440, height: 800 } });
   test("the picture measures its texts again when a font has loaded, without the fonts' events", async ({ page }) => {
     await page.addInitScript("document.fonts.addEventListener = () => {}");
-    let arrive = (): void => undefined;
-    const late = new Promise<void>((resolve) => (arrive = resolve));
-    await page.route(/inter\.woff2/, (route) => late.then(() => route.continue()));
+    const arrive = await hold(page, /inter\.woff2/);
     await page.goto(`/#${await linkTo("rest")}`, { waitUntil: "commit" });
     const heading = page.locator("[data-text]", { hasText: "has its own log" });
     const before = (await heading.boundingBox())!.width;

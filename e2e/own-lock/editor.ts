@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import { ROOT } from "../../scripts/lib/files.mjs";
+import { ROOT } from "../../scripts/lib/files.ts";
 import { expect } from "../harness.ts";
 
 /** A whole search takes up to half a minute on an idle machine. */

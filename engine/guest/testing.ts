@@ -1,5 +1,5 @@
 /** The runtime, loaded for tests, and ways to run a program on it. */
-import { guestAssets } from "../../scripts/build/guest-cache.mjs";
+import { guestAssets } from "../../scripts/build/guest-cache.ts";
 import type { LabConfig } from "../labs/config.ts";
 import { installGuestEngine } from "../labs/own/source.ts";
 import { ALL_SYSTEMS } from "../scenario/systems.ts";

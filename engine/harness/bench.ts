@@ -4,7 +4,7 @@
  * A missed budget is reported in the table and is not a failure. The exit code is 1 only if a measurement failed.
  * Progress goes to stderr.
  */
-import { log } from "../../scripts/lib/log.mjs";
+import { log } from "../../scripts/lib/log.ts";
 import { rounded } from "./bench/benchmark.ts";
 import { Build, WORKING_TREE } from "./bench/build.ts";
 import { checkBenchmarks } from "./bench/check.ts";

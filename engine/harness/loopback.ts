@@ -1,6 +1,7 @@
-/** Helpers for suites that run real servers on this machine: free ports, sleeping and polling. */
+/** Helpers for suites that run real servers on this machine: free ports and polling. */
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
+import { setTimeout } from "node:timers/promises";
 
 const RECENT_PORTS_MAX = 2_000;
 const recentPorts: number[] = [];
@@ -21,10 +22,6 @@ export async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-export function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
 /**
  * Polls the condition.
  *
@@ -36,6 +33,6 @@ export async function until(condition: () => boolean | Promise<boolean>, withinM
     // Polls are sequential.
     if (await condition()) return true;
     if (Date.now() > end) return false;
-    await pause(10);
+    await setTimeout(10);
   }
 }

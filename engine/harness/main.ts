@@ -1,4 +1,4 @@
-/** The entry point of the test harnesses: `tsx engine/harness/main.ts COMMAND …`. Commands are loaded on demand. */
+/** The entry point of the test harnesses: `node engine/harness/main.ts COMMAND …`. Commands are loaded on demand. */
 import { UsageError } from "../node/usage.ts";
 
 type Command = (args: readonly string[]) => Promise<number>;

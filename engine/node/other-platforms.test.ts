@@ -2,7 +2,7 @@
 import { chmodSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { tempFolder } from "../../scripts/test/temp.mjs";
+import { tempFolder } from "../../scripts/test/temp.ts";
 import { argumentsInPs, nameOf } from "./client-identity.ts";
 import { ProcessTree } from "./process-tree.ts";
 import { ResumeWatchdog } from "./resume-watchdog.ts";

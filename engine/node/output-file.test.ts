@@ -2,7 +2,7 @@ import { chmodSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { devNull } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { tempFolder } from "../../scripts/test/temp.mjs";
+import { tempFolder } from "../../scripts/test/temp.ts";
 import { readExploreLine, settingsOf } from "./explore/settings.ts";
 import { checkWritable, RUN_FILE, writePrivate } from "./output-file.ts";
 import { hasRoomForOutput } from "./save.ts";

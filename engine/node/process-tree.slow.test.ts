@@ -101,7 +101,7 @@ describe.skipIf(process.platform === "win32")("a process tree", () => {
       tree.adopt({ pid: ${pid}, exitCode: null, signalCode: null });
       tree.pause(${pid});
       process.stdin.on("data", (how) => { if (String(how) === "throw") throw new Error(); process.exit(0); });`;
-    const owner = start(process.execPath, ["--import", "tsx", "--input-type=module", "-e", script]);
+    const owner = start(process.execPath, ["--input-type=module", "-e", script]);
     await expect.poll(() => processState(pid), PATIENT).toBe("stopped");
     if (how === "exit" || how === "throw") owner.stdin.write(how);
     else owner.kill(how);

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { which } from "../../scripts/lib/process.mjs";
-import { tempFolder } from "../../scripts/test/temp.mjs";
+import { which } from "../../scripts/lib/process.ts";
+import { tempFolder } from "../../scripts/test/temp.ts";
 import { launcherOf } from "./launcher.ts";
 import { labelled, shellLine, shellLines } from "./shell.ts";
 

@@ -5,8 +5,7 @@ import { type Library } from "../systems/all/libraries.ts";
 
 /** The runtime's files, without the libraries. */
 export interface GuestCore {
-  /** As base64. */
-  readonly wasm: string;
+  readonly wasm: Uint8Array<ArrayBuffer>;
   readonly main: string;
   readonly extras: Readonly<Record<string, string>>;
   readonly versions: GuestEngine["runtime"];

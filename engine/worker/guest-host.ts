@@ -20,9 +20,8 @@ function beat(): void {
   self.postMessage("beat");
 }
 
-const host: GuestHost = async ({ wasm, ...core }, libraries: Libraries) => {
-  const bytes = (): Uint8Array<ArrayBuffer> => Uint8Array.from(atob(wasm), (byte) => byte.charCodeAt(0));
-  const engine = await (loading ??= loadGuestEngine({ ...core, wasm: bytes(), libraries }));
+const host: GuestHost = async (core, libraries: Libraries) => {
+  const engine = await (loading ??= loadGuestEngine({ ...core, libraries }));
   const { interpreter } = engine;
   interpreter.libraries = { ...interpreter.libraries, ...libraries };
   interpreter.onTurn = beat;

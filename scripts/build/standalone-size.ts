@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { pageAssembler } from "../../app/features/export/standalone-page.ts";
 import { parsePlayerFile } from "../../app/shared/player/files.ts";
-import { listFiles, readText } from "../lib/files.mjs";
+import { listFiles, readText } from "../lib/files.ts";
 
 export { STANDALONE_BYTES_MAX } from "../../app/features/export/standalone-page.ts";
 

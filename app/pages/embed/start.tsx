@@ -6,7 +6,7 @@ import { currentLang } from "../../i18n/store.ts";
 import type { Answer } from "../../sdk/protocol.ts";
 import { isLink } from "../../shared/link/find.ts";
 import { loadPlayerFile, storedFilePath } from "../../shared/player/files.ts";
-import { bytesOf } from "../../shared/player/packed.ts";
+import { bytesOf } from "../../shared/base64.ts";
 import { parseParams } from "../../shared/url/location.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
 import { applyAppearance, hasSite } from "./appearance.ts";

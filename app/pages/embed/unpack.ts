@@ -11,7 +11,7 @@ import { inlineBlock } from "../../shared/player/packed.ts";
 import { unpackText } from "../../shared/player/unpack-text.ts";
 import { blockFromHost, HANDSHAKE_MS, waitForHost } from "./host-blocks.ts";
 
-/** `scripts/vite/player.mjs` compiles chunks against this interface. */
+/** `scripts/vite/player.ts` compiles chunks against this interface. */
 interface Runtime {
   /** @returns null if this copy of the player omits the chunk */
   optional(path: string): object | null;

@@ -20,7 +20,7 @@ interface RouteFiles {
   readonly stills?: Stills;
 }
 
-/** Written by `scripts/build/preloads.mjs`. */
+/** Written by `scripts/build/preloads.ts`. */
 export interface HeadData {
   /** The scripts of every route. */
   readonly scripts: readonly string[];

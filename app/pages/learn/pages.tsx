@@ -1,4 +1,4 @@
-/** The files of Learn and of the catalogue, for `scripts/build/catalogue.mjs`. Only `search/` of this folder runs in a browser. */
+/** The files of Learn and of the catalogue, for `scripts/build/catalogue.ts`. Only `search/` of this folder runs in a browser. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
 import type { LearnInput, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";

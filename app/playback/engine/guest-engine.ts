@@ -3,6 +3,7 @@ import { wrap } from "comlink";
 import { type Library, STALL_SECONDS, STALLED } from "../../../engine/index.ts";
 import type { GuestApi } from "../../../engine/worker/guest-api.ts";
 import { startCoordinatorWorker } from "../../../engine/worker/start.ts";
+import { bytesOf } from "../../shared/base64.ts";
 import { EngineFailure } from "./engine.ts";
 
 const LIBRARIES: Readonly<Record<Library, () => Promise<{ readonly default: string }>>> = {
@@ -44,7 +45,7 @@ export class GuestEngine {
       ...names.map(async (name) => [name, (await LIBRARIES[name]()).default] as const),
     ]);
     if (this.#failure === undefined) this.#api ??= this.#start(`${host}\n;${this.#program}`);
-    await this.call("loadRuntime", [core, Object.fromEntries(libraries)]);
+    await this.call("loadRuntime", [{ ...core, wasm: bytesOf(core.wasm) }, Object.fromEntries(libraries)]);
     this.isReady = true;
   }
 

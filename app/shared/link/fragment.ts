@@ -2,6 +2,7 @@
  * Decompresses the link in a URL fragment. It is synchronous and needs no schema, so the engine version is known before
  * anything starts. `find.ts` locates the link, and `link-body.ts` validates its contents.
  */
+import { base64Of, bytesOf } from "../base64.ts";
 import { hasChallenge, hasStory } from "./body-kind.ts";
 import { isLink, linkStarts, PACKED_BYTES_MAX, TEXT_MAX } from "./find.ts";
 import { inflate } from "./inflate.ts";
@@ -127,13 +128,11 @@ function isJson(text: string): boolean {
 }
 
 export function toBase64Url(bytes: Uint8Array): string {
-  let binary = "";
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return base64Of(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
 /** Drops a final character that is too short to encode a byte. */
 function fromBase64Url(letters: string): Uint8Array<ArrayBuffer> {
   const whole = letters.length % 4 === 1 ? letters.slice(0, -1) : letters;
-  return Uint8Array.from(atob(whole.replaceAll("-", "+").replaceAll("_", "/")), (character) => character.charCodeAt(0));
+  return bytesOf(whole.replaceAll("-", "+").replaceAll("_", "/"));
 }

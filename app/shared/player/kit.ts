@@ -3,7 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { blockPath, MANIFEST_PATH, playerFileOf, type ReadPlayerFile, SCRIPTS_PATH, storedFilePath } from "./files.ts";
 import { blocksOf, chunksFor, type Manifest, noticesOf, type Part } from "./manifest.ts";
-import { base64Of, bytesOf } from "./packed.ts";
+import { base64Of, bytesOf } from "../base64.ts";
 import { KIT_NOTICES, playerPage } from "./page.ts";
 
 /** Contents by their path in the kit's folder. */

@@ -106,7 +106,7 @@ it.each(Object.entries({ ...STATES, ...RAFT_STATES, "typed-nothing": "run etcd; 
     const labels = name.startsWith("raft-figure-7") ? FIGURE_7.labels : undefined;
     const found = new Map<string, string[]>();
     const note = (where: string, defects: string[]) => {
-      for (const defect of defects) found.set(defect, [...(found.get(defect) ?? []), where]);
+      for (const defect of defects) found.getOrInsert(defect, []).push(where);
     };
     for (const language of [languageOf("en"), languageOf("zh-CN")])
       for (const [font, ruler] of Object.entries(RULERS)) {

@@ -20,7 +20,7 @@ export interface BrowserFixture {
   readonly newPage: () => Promise<OpenedPage>;
 }
 
-/** The fallback if `scripts/cli.mjs` has not chosen a browser. If this one is missing too, Playwright's is used. */
+/** The fallback if `scripts/cli.ts` has not chosen a browser. If this one is missing too, Playwright's is used. */
 const DEBIAN_CHROMIUM = "/usr/bin/chromium";
 
 export async function withBrowserFixture<T>(build: Build, work: (fixture: BrowserFixture) => Promise<T>): Promise<T> {

@@ -5,8 +5,7 @@
  * those names, separated by `|`.
  */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync } from "node:fs";
-import { rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -93,13 +92,10 @@ function isCorrect(name: string): boolean {
 function withPrograms(measure: (lockstep: string, programs: Programs, log: Log) => Measurement): Measure {
   return async ({ build, log }) => {
     const lockstep = await build.command();
-    const folder = mkdtempSync(join(tmpdir(), "lockstep-bench-"));
-    try {
-      const node = ["buggy", "fixed"].map((variant) => [`Node, ${variant}`, nodeExample(variant)] as const);
-      return measure(lockstep, new Map([...node, ...goExamples(folder, log), ...plantedBugs(folder, log)]), log);
-    } finally {
-      await rm(folder, { recursive: true });
-    }
+    await using temporary = await mkdtempDisposable(join(tmpdir(), "lockstep-bench-"));
+    const folder = temporary.path;
+    const node = ["buggy", "fixed"].map((variant) => [`Node, ${variant}`, nodeExample(variant)] as const);
+    return measure(lockstep, new Map([...node, ...goExamples(folder, log), ...plantedBugs(folder, log)]), log);
   };
 }
 

@@ -198,7 +198,7 @@ export class Http2Connection {
       throw new ConnectionError(ERROR.compression);
     }
     for (let field = this.#hpack.read(); field !== null; field = this.#hpack.read())
-      if (!headers.has(field.name)) headers.set(field.name, field.value);
+      headers.getOrInsert(field.name, field.value);
     return headers;
   }
 

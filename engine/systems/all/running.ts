@@ -1,6 +1,6 @@
 /**
  * The runtime implementation of each system listed in `about.ts`. The player's build generates its own form of this file
- * (`scripts/vite/systems.mjs`), and expects each `system.ts` to export its folder's name in capitals.
+ * (`scripts/vite/systems.ts`), and expects each `system.ts` to export its folder's name in capitals.
  */
 import type { ClusterSystem, LockSystem } from "../contract/system.ts";
 import { ETCD } from "../etcd/system.ts";

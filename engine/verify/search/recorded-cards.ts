@@ -1,5 +1,5 @@
 /**
- * Each program's report card with its default settings. Searching them all takes minutes, so `scripts/report-cards.mjs`
+ * Each program's report card with its default settings. Searching them all takes minutes, so `scripts/report-cards.ts`
  * records them, and the tests search them again.
  */
 import type { CardRow, Verdict } from "./report-card.ts";

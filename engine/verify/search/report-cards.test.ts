@@ -1,4 +1,4 @@
-/** The long tier searches every program again. After an intended change, run `scripts/report-cards.mjs`. */
+/** The long tier searches every program again. After an intended change, run `scripts/report-cards.ts`. */
 import { expect, it } from "vitest";
 import { DECLARED } from "../../labs/catalog.ts";
 import { RECORDED_CARDS as CARDS } from "./recorded-cards.ts";

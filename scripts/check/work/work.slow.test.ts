@@ -1,7 +1,7 @@
 /** No input makes a parser's work grow faster than the input. docs/internals/fuzzing.md describes the method. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { bundle } from "../../vite/bundle.mjs";
+import { bundle } from "../../vite/bundle.ts";
 import { type Recipe, recipesOf, SYNTAXES, type Syntax, textOf } from "./inputs.ts";
 import { type Meter, meter } from "./meter.ts";
 import type { Parsers } from "./parsers.ts";

@@ -1,4 +1,4 @@
-/** The files of the stills, which `scripts/build/stills.mjs` writes and the head of index.html requests. */
+/** The files of the stills, which `scripts/build/stills` writes and the head of index.html requests. */
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Room } from "../../../views/stage/stack/picture/layout.ts";
 import type { StillName } from "./windows.ts";

@@ -1,4 +1,4 @@
-/** The manual's files under `docs/`, for `scripts/build/manual.mjs`. */
+/** The manual's files under `docs/`, for `scripts/build/manual.ts`. */
 import { indexFile, type ManualEntry } from "../search/index-files.ts";
 import { Bilingual, CHINESE, ENGLISH } from "../messages.tsx";
 import { type Assets, assetFiles, body, type PageShell, staticPage } from "../static-page.tsx";

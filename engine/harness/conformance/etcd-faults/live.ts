@@ -7,7 +7,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pause } from "../../loopback.ts";
+import { setTimeout as sleep } from "node:timers/promises";
 import { RECORDINGS } from "../../recordings.ts";
 import { UsageError } from "../../../node/usage.ts";
 import { findEtcd, type InstalledEtcd } from "../etcd/installed.ts";
@@ -105,7 +105,7 @@ async function forEachCondition(
   const left = conditions.values();
   let failed = 0;
   const worker = async (_: unknown, i: number): Promise<void> => {
-    await pause(i * STAGGER_MS);
+    await sleep(i * STAGGER_MS);
     for (const condition of left) {
       const failure = await work(condition).catch(String);
       if (failure === null) continue;

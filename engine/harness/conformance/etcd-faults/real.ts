@@ -3,8 +3,8 @@
  */
 import { connect } from "node:net";
 import { performance } from "node:perf_hooks";
+import { setTimeout as sleep } from "node:timers/promises";
 import { RealEtcdCluster } from "../etcdctl/real-cluster.ts";
-import { pause } from "../../loopback.ts";
 import type { InstalledEtcd } from "../etcd/installed.ts";
 import type { MatrixCluster } from "./cluster.ts";
 import type { MatrixCondition } from "./conditions.ts";
@@ -28,7 +28,7 @@ export async function observeReal({ etcd }: InstalledEtcd, condition: MatrixCond
       else real.signal(name, fault === "pause" ? "SIGSTOP" : "SIGCONT");
     },
     nowMs: () => performance.now(),
-    sleep: pause,
+    sleep,
   };
   // Stopping the servers makes a hung setup call fail.
   const watchdog = setTimeout(() => void real.destroy(), LIMIT_MS);

@@ -6,10 +6,10 @@
  * length.
  */
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
+import { setTimeout as sleep } from "node:timers/promises";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { STREAMS, type StreamMethod, UNARY, type UnaryMethod } from "../../../systems/etcd/core/api/methods.ts";
 import { decode, type Descriptor, encode } from "../../../systems/etcd/core/api/proto.ts";
-import { pause } from "../../loopback.ts";
 import type { ProbeResult } from "./cluster.ts";
 
 const HEAD = 5;
@@ -89,7 +89,7 @@ export async function callByGrpc(
   const stream = new GrpcStream(url, method, token);
   stream.send(message);
   stream.halfClose();
-  while (!stream.ended) await pause(2);
+  while (!stream.ended) await sleep(2);
   stream.close();
   const [body] = stream.got;
   if (body !== undefined) return { body };

@@ -5,13 +5,14 @@
  * Programs assume that no significant time passes between steps, so the pauses here are just long enough for the
  * server's background loops.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { expandFill, type Json, readMessage, writeMessage } from "../../../node/json/codec.ts";
 import { httpStatus } from "../../../node/json/routes.ts";
 import { gatewayOf } from "../../../node/release.ts";
 import { CODES, type EtcdError } from "../../../systems/etcd/core/api/errors.ts";
 import { WatchRequest, WatchResponse } from "../../../systems/etcd/core/api/messages.ts";
 import { UNARY } from "../../../systems/etcd/core/api/methods.ts";
-import { pause, until } from "../../loopback.ts";
+import { until } from "../../loopback.ts";
 import { GatewayStream } from "./gateway-stream.ts";
 import { callByGrpc, GrpcStream } from "./grpc.ts";
 import type { InstalledEtcd } from "./installed.ts";
@@ -144,7 +145,7 @@ class RealRecorder implements EtcdRecorder {
     const back = (): void => void (call.isBack = true);
     call.answer.then(back, back);
     this.#calls.set(id, call);
-    await pause(SETTLED_MS);
+    await sleep(SETTLED_MS);
     this.lines.push({ t: "call_async", id, path, req: request, blocked: !call.isBack });
   }
 
@@ -164,7 +165,7 @@ class RealRecorder implements EtcdRecorder {
   async abort(id: string): Promise<void> {
     this.#callOf(id).give.abort();
     this.#calls.delete(id);
-    await pause(SETTLED_MS);
+    await sleep(SETTLED_MS);
     this.lines.push({ t: "abort", id });
   }
 
@@ -196,7 +197,7 @@ class RealRecorder implements EtcdRecorder {
         ))
       )
         throw new Error("no answer to a new watch");
-      if (create.startRevision > 0 && create.startRevision <= this.revision) await pause(CAUGHT_UP_MS);
+      if (create.startRevision > 0 && create.startRevision <= this.revision) await sleep(CAUGHT_UP_MS);
     } else if (cancel !== null)
       await until(
         fresh(({ canceled }) => canceled),
@@ -233,7 +234,7 @@ class RealRecorder implements EtcdRecorder {
     this.#names.noteChosen(path, request as Json);
     const body = JSON.stringify(expandFill(this.#names.expand(request as Json)));
     this.#streams.set(id, new GatewayStream(this.#etcd.url + path, path, body));
-    await pause(SETTLED_MS);
+    await sleep(SETTLED_MS);
     this.lines.push({ t: "stream_open", stream: id, path, req: request });
   }
 
@@ -259,7 +260,7 @@ class RealRecorder implements EtcdRecorder {
       return ((await answer.json()) as { readonly TTL?: string }).TTL === "-1";
     };
     if (!(await until(isGone, EXPIRED_WITHIN_MS))) throw new Error(`lease ${lease} did not expire in time`);
-    await pause(SETTLED_MS / 2);
+    await sleep(SETTLED_MS / 2);
     this.lines.push({ t: "until_expired", lease });
   }
 

@@ -1,6 +1,6 @@
 /** Each generated line gives bash's output, files and exit code, or is refused. `SHELL_LINES` sets their number. */
 import { spawnSync } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -20,19 +20,16 @@ const NOW = 1_835_425_323_250_000;
 const SEPARATOR = "\n=====\n";
 
 async function inBash(): Promise<string[]> {
-  const cwd = await mkdtemp(join(tmpdir(), "lockstep-bash-"));
+  await using temporary = await mkdtempDisposable(join(tmpdir(), "lockstep-bash-"));
+  const cwd = temporary.path;
   const runs = LINES.map(
     (line) =>
       `rm -rf g d; (${PRELUDE}; eval ${quoteWord(line)}) </dev/null; printf '|%s|' $?; cat f g; printf '${SEPARATOR}'`,
   );
   const input = [`date() { command date -d @${NOW / 1e6} "$@"; }`, ...runs].join("\n");
-  try {
-    const env = { PATH: process.env["PATH"], HOME, LC_ALL: "C", TZ: "UTC" };
-    const { stdout } = spawnSync("bash", { cwd, env, input, stdio: ["pipe", "pipe", "ignore"], maxBuffer: Infinity });
-    return stdout.toString("latin1").split(SEPARATOR);
-  } finally {
-    await rm(cwd, { recursive: true });
-  }
+  const env = { PATH: process.env["PATH"], HOME, LC_ALL: "C", TZ: "UTC" };
+  const { stdout } = spawnSync("bash", { cwd, env, input, stdio: ["pipe", "pipe", "ignore"], maxBuffer: Infinity });
+  return stdout.toString("latin1").split(SEPARATOR);
 }
 
 const NO_TOOLS: Tools = {

@@ -6,8 +6,9 @@ import { mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "../../../base/assert.ts";
-import { freePort, pause, until } from "../../loopback.ts";
+import { freePort, until } from "../../loopback.ts";
 import { type SessionHead, SPARE } from "./environment.ts";
 import type { Names } from "./normaliser.ts";
 
@@ -139,7 +140,7 @@ export class RealEtcdCluster {
     );
     // With authentication on, an anonymous status request fails, so wait a fixed time instead.
     if (all.some(({ message }) => message?.includes("user name is empty")))
-      return pause(all.length > 1 ? 250 : 0).then(() => true);
+      return sleep(all.length > 1 ? 250 : 0).then(() => true);
     const { leader, raftIndex } = all[0] ?? {};
     if (leader === undefined) return all.length * 2 <= ((await this.ask("cluster/member/list")).members?.length ?? 0);
     return (

@@ -101,7 +101,7 @@ export const HOSTS: readonly ListingHost[] = [
       for (const pin of ["package.json", "package-lock.json"]) copyFileSync(join(PINS, pin), join(folder, pin));
       run(folder, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
       for (const [i, source] of sources.entries()) write(folder, `l${i}.ts`, source + NODE_HOST);
-      return sources.map((_, i) => [process.execPath, "--import", import.meta.resolve("tsx"), `l${i}.ts`]);
+      return sources.map((_, i) => [process.execPath, `l${i}.ts`]);
     },
   },
   {

@@ -3,8 +3,9 @@
  * simulation's outcome: the same number of responses and the same session states. After a timeout, it records whatever
  * state it finds.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { pause, until } from "../../loopback.ts";
+import { until } from "../../loopback.ts";
 import type { RealPostgresCluster } from "./real-cluster.ts";
 import {
   ACTIVITY,
@@ -48,7 +49,7 @@ export class PostgresRecorder {
     await until(rests, REST_WITHIN_MS);
     // A woken session may start a new wait, with a new deadlock check.
     if (awaited.sessions.some((state) => state.startsWith("waits")))
-      await pause(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
+      await sleep(2 * DEADLOCK_TIMEOUT_MS).then(() => until(rests, REST_WITHIN_MS));
     if (this.#isStreaming) await this.#cluster.waitForReplica();
     const { sessions } = await this.#observe();
     const heard = [...this.#wires].flatMap(([conn, { answers }]) =>

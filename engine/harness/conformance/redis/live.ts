@@ -2,9 +2,9 @@
  * `conformance redis --live COUNT [FIRST]`: runs random programs on a real redis-server and on the simulated one, and
  * compares every reply and published event.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { MS } from "../../../base/units.ts";
 import type { Push } from "../../../systems/redis/core/protocol.ts";
-import { pause } from "../../loopback.ts";
 import { ServerProcess } from "../../server-process.ts";
 import { compareSeeds, recordAgain } from "../real-runs.ts";
 import type { Installed } from "../real-system.ts";
@@ -94,7 +94,7 @@ class SideBySide {
 
   /** @returns the difference, or null */
   async runStep(step: RedisStep): Promise<string | null> {
-    if (step.op === "sleep") return pause(step.ms).then(() => null);
+    if (step.op === "sleep") return sleep(step.ms).then(() => null);
     const client = await this.#client(step.conn);
     const args = this.#ids.expand(step.args);
     const sentAt = Date.now() - this.#began;

@@ -1,7 +1,8 @@
 /** Sends a trace's commands to a real Redis, and returns the trace with that server's replies. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "../../../base/assert.ts";
 import type { RedisReply } from "../../../systems/redis/core/reply.ts";
-import { pause, until } from "../../loopback.ts";
+import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
 import type { TraceLine } from "../trace-lines.ts";
@@ -100,9 +101,9 @@ class Recorder {
         void this.#connection(line.conn)
           .command(line.args.map(toBytes))
           .then((reply) => reply && this.#replies.push({ conn: line.conn, reply }));
-        return pause(SETTLE_MS);
+        return sleep(SETTLE_MS);
       case "sleep":
-        return pause(line.ms);
+        return sleep(line.ms);
       case "note":
         return null;
       default:
@@ -121,7 +122,7 @@ class Recorder {
   }
 
   async #takeReplies(conn: string): Promise<TraceLine> {
-    await pause(SETTLE_MS);
+    await sleep(SETTLE_MS);
     const replies = this.#replies.filter((one) => one.conn === conn).map(({ reply }) => readable(reply));
     this.#replies = this.#replies.filter((one) => one.conn !== conn);
     return { op: "replies", conn, replies };

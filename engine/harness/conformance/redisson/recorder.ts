@@ -4,7 +4,8 @@
  */
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
-import { pause, until } from "../../loopback.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ask, startServer } from "../redis/real-server.ts";
 import { ServerProcess } from "../../server-process.ts";
@@ -50,7 +51,7 @@ export class RedissonRecorder {
       this.#environment.preparing += 1;
       await this.#prepare().finally(() => (this.#environment.preparing -= 1));
       await until(() => this.#environment.preparing === 0, READY_WITHIN_MS);
-      await pause(1_000);
+      await sleep(1_000);
       const began = Date.now();
       await Promise.all(this.#program.map((line) => this.#play(line)));
       const seen = this.#seen.map((one) => ({ ...one, at: one.at - began })).filter(({ at }) => at >= 0);
@@ -102,7 +103,7 @@ export class RedissonRecorder {
   }
 
   async #play(line: RedissonRecording[number]): Promise<void> {
-    await pause(line.op === "case" ? line.endsAt : line.at);
+    await sleep(line.op === "case" ? line.endsAt : line.at);
     if (line.op === "client") this.#clients.get(line)?.("run");
     if (line.op === "fault") this.#processes.get(line.process)?.signal(SIGNALS[line.type]);
     if (line.op === "hand") await ask(this.#ports[0] as number, line.args);

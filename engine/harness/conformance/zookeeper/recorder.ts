@@ -1,6 +1,7 @@
 /** Sends a trace's requests to a real ZooKeeper, and returns the trace with that server's responses. */
+import { setTimeout as sleep } from "node:timers/promises";
 import type { WatchEvent } from "../../../systems/zookeeper/core/api.ts";
-import { pause, until } from "../../loopback.ts";
+import { until } from "../../loopback.ts";
 import type { Installed } from "../real-system.ts";
 import { ServerProcess } from "../../server-process.ts";
 import type { TraceLine } from "../trace-lines.ts";
@@ -76,7 +77,7 @@ class Recorder {
       case "restartServer":
         return this.#start();
       case "sleep":
-        return pause(Number(line["ms"]));
+        return sleep(Number(line["ms"]));
       case "closeSession":
         return this.#client(line["client"]).connection.exchange([{ call: "closeSession" }]);
       case "cut":
