@@ -1,5 +1,6 @@
 /** What a screen reader hears of a live run: every change of every live region is recorded. */
 import type { Page } from "@playwright/test";
+import { FAST } from "./clock.ts";
 import { leader, member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { linkAfter } from "./layout/states.ts";
@@ -26,38 +27,42 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
 
 const sentencesIn = (texts: readonly string[]): string[] => texts.flatMap((text) => text.split(/(?<=\.) /));
 
-test("Raft announces the crash, the candidate, the winner and each commit once, and no count", async ({ page }) => {
-  await page.goto(`/#${await linkAfter("run raft; at 1")}`);
-  const heard = await listen(page);
-  await button(page, "Crash the leader").click();
-  await button(page, "Play").click();
-  await expect.poll(async () => (await heard()).join()).toContain("leads term 2");
-  for (const value of ["x=1", "x=2"]) {
-    await button(page, `Write ${value}`).click();
-    await expect.poll(async () => (await heard()).join()).toContain(`“${value}” is committed.`);
-  }
-  expect(sentencesIn(await heard())).toEqual([
-    "You crashed n5.",
-    "No leader.",
-    "Election timers are running.",
-    expect.stringMatching(/^n\d asks for votes\.$/),
-    expect.stringMatching(/^n\d leads term 2\.$/),
-    "You write “x=1”.",
-    "“x=1” is committed.",
-    "You write “x=2”.",
-    "“x=2” is committed.",
-  ]);
-});
+test.describe(() => {
+  test.use({ frameClock: FAST });
 
-test("the home page repeats no sentence after a crash", async ({ page }) => {
-  await page.goto("/");
-  const heard = await listen(page);
-  await leader(page).click();
-  await expect.poll(async () => (await heard()).join(), { timeout: 45_000 }).toContain("B gets the lock.");
-  const sentences = sentencesIn(await heard());
-  expect(sentences).toEqual([...new Set(sentences)]);
-  expect(sentences).toEqual(expect.arrayContaining(["You crashed n1.", "The cluster has no leader."]));
-  expect(sentences.filter((sentence) => sentence.includes("term 2"))).toHaveLength(1);
+  test("Raft announces the crash, the candidate, the winner and each commit once, and no count", async ({ page }) => {
+    await page.goto(`/#${await linkAfter("run raft; at 1")}`);
+    const heard = await listen(page);
+    await button(page, "Crash the leader").click();
+    await button(page, "Play").click();
+    await expect.poll(async () => (await heard()).join()).toContain("leads term 2");
+    for (const value of ["x=1", "x=2"]) {
+      await button(page, `Write ${value}`).click();
+      await expect.poll(async () => (await heard()).join()).toContain(`“${value}” is committed.`);
+    }
+    expect(sentencesIn(await heard())).toEqual([
+      "You crashed n5.",
+      "No leader.",
+      "Election timers are running.",
+      expect.stringMatching(/^n\d asks for votes\.$/),
+      expect.stringMatching(/^n\d leads term 2\.$/),
+      "You write “x=1”.",
+      "“x=1” is committed.",
+      "You write “x=2”.",
+      "“x=2” is committed.",
+    ]);
+  });
+
+  test("the home page repeats no sentence after a crash", async ({ page }) => {
+    await page.goto("/");
+    const heard = await listen(page);
+    await leader(page).click();
+    await expect.poll(async () => (await heard()).join(), { timeout: 45_000 }).toContain("B gets the lock.");
+    const sentences = sentencesIn(await heard());
+    expect(sentences).toEqual([...new Set(sentences)]);
+    expect(sentences).toEqual(expect.arrayContaining(["You crashed n1.", "The cluster has no leader."]));
+    expect(sentences.filter((sentence) => sentence.includes("term 2"))).toHaveLength(1);
+  });
 });
 
 const PAGES: Readonly<Record<string, () => Promise<string>>> = {
@@ -75,7 +80,9 @@ test.describe("with reduced motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
   for (const [name, url] of Object.entries(PAGES))
-    test(`${name} waits for Play, and announces each step`, async ({ page }) => {
+    test(`${name} waits for Play, and announces each step`, {
+      tag: ["home", "Raft in Chinese", "etcd", "the lock's own view"].includes(name) ? [] : "@long",
+    }, async ({ page }) => {
       await page.goto(await url());
       const heard = await listen(page);
       await expect(button(page, /^(Play|播放)$/)).toBeEnabled();

@@ -296,7 +296,9 @@ test(
 for (const id of "leaderless lose-a-write two-leaders stage-figure-8 read-too-early old-value outlive-the-ttl".split(
   " ",
 ))
-  test(`${id} plays to its goals in the picture`, async ({ page }) => {
+  test(`${id} plays to its goals in the picture`, {
+    tag: ["stage-figure-8", "outlive-the-ttl"].includes(id) ? [] : "@long",
+  }, async ({ page }) => {
     await page.goto(`/?challenge=${id}`);
     await showSolution(page, id);
     await expect(button(page, "Pause").or(region(page, "The course’s solution"))).toBeVisible();
@@ -305,19 +307,23 @@ for (const id of "leaderless lose-a-write two-leaders stage-figure-8 read-too-ea
     await expect(page.locator("[data-picture] [data-log=n1]")).toBeAttached();
   });
 
-test("each member shows its own value, and the stale one answers a serializable read", async ({ page }) => {
-  const store = page.locator("[data-panel=keys]");
-  await page.goto("/?challenge=old-value");
-  await expect(store).toContainText(/n1 day 2 n2 day 2 n3 day 2/);
-  await act(page, "Isolate", "n3");
-  await act(page, "Put “night” via", "n1");
-  await stepUntil(page, "1 of 2 reached");
-  await button(page, "Play").click();
-  await expect(store).toContainText(/n1 night 3 n2 night 3 n3 day 2/);
-  await button(page, "Pause").click();
-  await act(page, "Serializable get from", "n3");
-  await stepUntil(page, "Solved");
-});
+test(
+  "each member shows its own value, and the stale one answers a serializable read",
+  variantOf("a challenge is embedded by its id"),
+  async ({ page }) => {
+    const store = page.locator("[data-panel=keys]");
+    await page.goto("/?challenge=old-value");
+    await expect(store).toContainText(/n1 day 2 n2 day 2 n3 day 2/);
+    await act(page, "Isolate", "n3");
+    await act(page, "Put “night” via", "n1");
+    await stepUntil(page, "1 of 2 reached");
+    await button(page, "Play").click();
+    await expect(store).toContainText(/n1 night 3 n2 night 3 n3 day 2/);
+    await button(page, "Pause").click();
+    await act(page, "Serializable get from", "n3");
+    await stepUntil(page, "Solved");
+  },
+);
 
 test("stepping by message shows each one with its name, also those that change nothing", async ({ page }) => {
   await page.goto("/?challenge=two-leaders");
@@ -396,27 +402,31 @@ test("a challenge is embedded by its id, and its rules bind the host page", asyn
   await expect(page.getByRole("alert")).toContainText("is accepted");
 });
 
-test("a teacher's file is embedded from a kit", async ({ page, installed }) => {
-  writeFileSync(join(installed.folder, "mine.json"), JSON.stringify(fileOf("redisson-two-holders")));
-  const { stdout, stderr } = installed.lockstep("export", "mine.json", "kit/", "--url", "/kit/");
-  expect(stderr).toBe("");
-  expect(JSON.parse(readFileSync(join(installed.folder, "kit/mine.lockstep.json"), "utf8"))).not.toHaveProperty(
-    "solution",
-  );
-  writeFileSync(
-    join(installed.folder, "index.html"),
-    `<!doctype html><html lang="en">${stdout.slice(stdout.indexOf("<script"))}`,
-  );
-  await page.goto(await serveFolder(installed.folder));
-  const frame = page.frameLocator("iframe");
-  await expect(frame.getByText("Made with Lockstep")).toBeVisible();
-  await expect(frame.getByText("An author’s challenge")).toHaveCount(0);
-  await act(frame, "Isolate", "n2");
-  await stepUntil(frame, "A claims it");
-  await act(frame, "Crash", "n1");
-  await stepUntil(frame, "A and B claim it");
-  await expect(region(frame, "Solved")).toBeVisible();
-});
+test(
+  "a teacher's file is embedded from a kit",
+  variantOf("a challenge is embedded by its id"),
+  async ({ page, installed }) => {
+    writeFileSync(join(installed.folder, "mine.json"), JSON.stringify(fileOf("redisson-two-holders")));
+    const { stdout, stderr } = installed.lockstep("export", "mine.json", "kit/", "--url", "/kit/");
+    expect(stderr).toBe("");
+    expect(JSON.parse(readFileSync(join(installed.folder, "kit/mine.lockstep.json"), "utf8"))).not.toHaveProperty(
+      "solution",
+    );
+    writeFileSync(
+      join(installed.folder, "index.html"),
+      `<!doctype html><html lang="en">${stdout.slice(stdout.indexOf("<script"))}`,
+    );
+    await page.goto(await serveFolder(installed.folder));
+    const frame = page.frameLocator("iframe");
+    await expect(frame.getByText("Made with Lockstep")).toBeVisible();
+    await expect(frame.getByText("An author’s challenge")).toHaveCount(0);
+    await act(frame, "Isolate", "n2");
+    await stepUntil(frame, "A claims it");
+    await act(frame, "Crash", "n1");
+    await stepUntil(frame, "A and B claim it");
+    await expect(region(frame, "Solved")).toBeVisible();
+  },
+);
 
 test("a setting is fixed after its counterexample, and the link is searched again", async ({ page }) => {
   test.slow();

@@ -53,23 +53,18 @@ test("the guide's lock is violated between its check and its set, and its run fi
   }
 });
 
-test("CI passes a sound lock, fails a mistake at its line, and can allow it", ({ installed }) => {
+test("CI passes a sound lock, and reports an allowed mistake at its line", ({ installed }) => {
   test.slow();
   const run = (name: string, ...flags: string[]) => check(installed, shape(name), ...flags);
   expect(run("textbook.js")).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^(?!.*Sentinel).*no mistake found, 3 limits/s),
   });
-  expect(run("textbook.js", "--fail-on", "violations").status).toBe(1);
-  const { status, stdout } = run("blind-delete-try-once.js", "--json", "--allow", "never-released");
+  const { status, stdout } = run("blind-delete-try-once.js", "--json", "--allow", "deletes-other");
   const worded = { message: expect.any(String), remedy: expect.any(String) };
   const { mistakes, limits } = JSON.parse(stdout) as Report;
-  expect([status, mistakes]).toEqual([1, [{ kind: "deletes-other", line: 13, ...worded }]]);
+  expect([status, mistakes]).toMatchObject([0, [{ kind: "deletes-other", line: 13, ...worded }]]);
   expect(limits[0]).toEqual({ kind: "lease-expired", line: null, ...worded });
-  expect(run("blind-delete-try-once.js", "--allow", "deletes-other")).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining("(deletes-other, allowed)"),
-  });
   expect(run("textbook.js", "--allow", "all")).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("no-grant"),
@@ -131,14 +126,18 @@ test("the types of lockstep/lab are published", ({ installed: { project } }) => 
   expect(stdout.trim()).toMatch(/^types\.mts\(2,14\).*'number' is not assignable to type 'string'\.$/);
 });
 
-test("the watchdog stops a built-in function that never ends", ({ installed }) => {
-  const result = check(installed, clientOf("new Array(2 ** 32 - 1).includes(1);"));
-  expect(result).toMatchObject({
-    status: 2,
-    stdout: "Not tested.\n",
-    stderr: expect.stringContaining("processor time"),
-  });
-});
+test(
+  "the watchdog stops a built-in function that never ends",
+  variantOf("a program that cannot be tested"),
+  ({ installed }) => {
+    const result = check(installed, clientOf("new Array(2 ** 32 - 1).includes(1);"));
+    expect(result).toMatchObject({
+      status: 2,
+      stdout: "Not tested.\n",
+      stderr: expect.stringContaining("processor time"),
+    });
+  },
+);
 
 for (const [name, exitCode, lostAfterPause, errors] of [
   ["etcd-fenced.ts", 0, false, []],

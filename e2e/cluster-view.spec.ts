@@ -37,7 +37,9 @@ for (const [sandbox, subject, raft] of SUBJECTS) {
     await expect(page.getByRole("region", { name: subject, exact: true })).toBeVisible();
   });
 
-  test(`${sandbox}: an embed shows the sandbox's subject and its cluster`, async ({ page }) => {
+  test(`${sandbox}: an embed shows the sandbox's subject and its cluster`, {
+    tag: sandbox === "etcd" ? [] : "@long",
+  }, async ({ page }) => {
     const frame = await openSandboxed(page, `?sandbox=${sandbox}&autoplay=1`, 760);
     await expect(frame.getByRole("region", { name: subject, exact: true })).toBeVisible();
     await frame.getByRole("button", { name: "More controls" }).click();

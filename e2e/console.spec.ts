@@ -20,16 +20,13 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-test("a transcript pasted from a document runs, and its prompts and output are ignored", async ({ page }) => {
-  const { output } = await openConsole(page);
-  await paste(page, "$ etcdctl put greeting hello\nOK\n$ etcdctl get greeting --print-value-only\nhello\n");
-  await expect(output).toContainText(/put greeting hello\s*OK[\s\S]*--print-value-only\s*hello/);
-});
-
-test("thousands of pasted lines run in order at full speed, show how many are queued, and can be stopped", async ({
+test("a pasted transcript runs without its prompts, and thousands of lines are queued and can be stopped", async ({
   page,
 }) => {
   const { output } = await openConsole(page);
+  await paste(page, "$ etcdctl put greeting hello\nOK\n$ etcdctl get greeting --print-value-only\nhello\n");
+  await expect(output).toContainText(/put greeting hello\s*OK[\s\S]*--print-value-only\s*hello/);
+
   const lines = Array.from({ length: 9_000 }, (_, i) => `put key${i} ${i}`);
   await paste(page, lines.join("\n"));
   await expect(page.getByText(/lines are queued/)).toBeVisible();

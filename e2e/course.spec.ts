@@ -5,11 +5,16 @@ import { courseOf, ESSENTIALS } from "../engine/story/course.ts";
 import { expect, test } from "./harness.ts";
 import { chooseInMenu } from "./header.ts";
 import { nextButton, openScenes, sceneOf } from "./lesson.ts";
+import { variantOf } from "./tiers.ts";
 
 const COURSE = courseOf(NARRATED_STORIES);
 const ETCD_BEGINS = COURSE.findIndex(({ id }) => id === "one-put");
-/** In CI, two inputs share the way, and both pass the end card. */
-const WAYS = { mouse: [0, ETCD_BEGINS], touch: [0, ESSENTIALS.length], keyboard: [ESSENTIALS.length - 1, ETCD_BEGINS] };
+/** `narration/next.slow.test.ts` steps through every lesson, so CI's browser only passes the end card. */
+const WAYS = {
+  mouse: [0, ETCD_BEGINS],
+  touch: [0, ESSENTIALS.length],
+  keyboard: [ESSENTIALS.length - 1, ESSENTIALS.length + 1],
+};
 
 const position = (page: Page) => page.locator("[data-position]");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
@@ -29,7 +34,7 @@ for (const [input, press] of Object.entries(INPUTS))
   test.describe(input, () => {
     if (input === "touch") test.use({ hasTouch: true, viewport: { width: 360, height: 640 } });
     test("Next alone leads through the essentials, their end card and the Raft chapter", {
-      tag: input === "mouse" ? "@long" : [],
+      tag: input === "keyboard" ? [] : "@long",
     }, async ({ page }) => {
       test.slow();
       const steps = COURSE.slice(...WAYS[input as keyof typeof WAYS]);
@@ -124,20 +129,24 @@ test("a lesson in the picture is embedded by its id", async ({ page }) => {
   await expect(page.getByRole("dialog").locator("textarea").first()).toHaveValue(/story="fair-lock"/);
 });
 
-test("each chapter of the same fault loads its own system into an embed", async ({ page }) => {
-  const systems = new Set<string>();
-  page.on("request", (request) => systems.add(/(?:story|engine)-(redis|zookeeper)\./.exec(request.url())?.[1] ?? ""));
-  await page.goto("/player.html#story=same-fault&start=still&at=step:1");
-  await expect(page.locator("[data-picture]")).toContainText("1 of 3");
-  expect([...systems]).toEqual([""]);
-  for (const [words, system] of [
-    ["ZAB", "zookeeper"],
-    ["sentinel", "redis"],
-  ] as const) {
-    await button(page, "Next scene").click();
-    await expect(page.locator("[data-picture]")).toContainText("I have the lock.");
-    await button(page, "Next scene").click();
-    await expect(page.locator("[data-picture]")).toContainText(words);
-    expect([...systems].at(-1)).toBe(system);
-  }
-});
+test(
+  "each chapter of the same fault loads its own system into an embed",
+  variantOf("a lesson in the picture is embedded"),
+  async ({ page }) => {
+    const systems = new Set<string>();
+    page.on("request", (request) => systems.add(/(?:story|engine)-(redis|zookeeper)\./.exec(request.url())?.[1] ?? ""));
+    await page.goto("/player.html#story=same-fault&start=still&at=step:1");
+    await expect(page.locator("[data-picture]")).toContainText("1 of 3");
+    expect([...systems]).toEqual([""]);
+    for (const [words, system] of [
+      ["ZAB", "zookeeper"],
+      ["sentinel", "redis"],
+    ] as const) {
+      await button(page, "Next scene").click();
+      await expect(page.locator("[data-picture]")).toContainText("I have the lock.");
+      await button(page, "Next scene").click();
+      await expect(page.locator("[data-picture]")).toContainText(words);
+      expect([...systems].at(-1)).toBe(system);
+    }
+  },
+);

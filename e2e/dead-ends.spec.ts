@@ -35,20 +35,22 @@ test("a lock without a picture opens in its own view, and Back and the logo lead
   await expect(member(page, "n1")).toHaveAccessibleName(/leader/);
 });
 
-test("a link that asks for the whole stack of such a lock opens its view, with its servers' faults", async ({
-  page,
-}) => {
-  await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; crash n1; at 2")}`);
-  await expect(picker(page)).toContainText("Redlock");
-  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
-  await member(page, "n2").click();
-  await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
-  await expect((await openPanel(page, "Servers")).getByRole("row", { name: /crashed/ })).toHaveCount(2);
-  await button(page, "More controls").click();
-  await expect(button(page, "Partition…")).toBeVisible();
-  await pickLock(page, "Fair lock");
-  await expectKeys(page, /A’s key/);
-});
+test(
+  "a link that asks for the whole stack of such a lock opens its view, with its servers' faults",
+  variantOf("a lock without a picture opens"),
+  async ({ page }) => {
+    await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; crash n1; at 2")}`);
+    await expect(picker(page)).toContainText("Redlock");
+    await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+    await member(page, "n2").click();
+    await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
+    await expect((await openPanel(page, "Servers")).getByRole("row", { name: /crashed/ })).toHaveCount(2);
+    await button(page, "More controls").click();
+    await expect(button(page, "Partition…")).toBeVisible();
+    await pickLock(page, "Fair lock");
+    await expectKeys(page, /A’s key/);
+  },
+);
 
 for (const viewport of [
   { width: 1366, height: 700 },

@@ -15,6 +15,7 @@ import {
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { section } from "./header.ts";
+import { variantOf } from "./tiers.ts";
 
 test.use({ frameClock: FAST });
 
@@ -89,13 +90,17 @@ for (const [subject, open] of [
     await expect(member(page, id)).toHaveAccessibleName(/follower, term [1-9]/);
   });
 
-test("a member that was added but never started can be started with its Start button", async ({ page }) => {
-  await openEtcd(page);
-  await openPanel(page, "Cluster");
-  await page.getByRole("slider", { name: "Members" }).fill("1");
-  await page.getByLabel("Database quota").press("Enter");
-  await expect(members(page)).toHaveCount(1);
-  await type(page, "member add n2 --peer-urls=http://n2:2380", /added to cluster/);
-  await press(page, "Start n2");
-  await type(page, "put a 1", /OK/);
-});
+test(
+  "a member that was added but never started can be started with its Start button",
+  variantOf("a wiped member of etcd"),
+  async ({ page }) => {
+    await openEtcd(page);
+    await openPanel(page, "Cluster");
+    await page.getByRole("slider", { name: "Members" }).fill("1");
+    await page.getByLabel("Database quota").press("Enter");
+    await expect(members(page)).toHaveCount(1);
+    await type(page, "member add n2 --peer-urls=http://n2:2380", /added to cluster/);
+    await press(page, "Start n2");
+    await type(page, "put a 1", /OK/);
+  },
+);

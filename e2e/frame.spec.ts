@@ -13,7 +13,9 @@ const PAGES = {
 };
 
 for (const [name, url] of Object.entries(PAGES))
-  test(`in ${name}, the bar crashes the leader, restarts it, and opens the timeline`, async ({ page }) => {
+  test(`in ${name}, the bar crashes the leader, restarts it, and opens the timeline`, {
+    tag: ["the home page", "the lock's view"].includes(name) ? [] : "@long",
+  }, async ({ page }) => {
     await page.goto(url);
     const bar = page.locator("main [data-control]").filter({ has: page.getByRole("region", { name: "Playback" }) });
     await expect(bar.locator("[data-band=leads]").first()).toBeAttached();

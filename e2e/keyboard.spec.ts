@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
 import { leader, member, SEED, currentLeader } from "./cluster.ts";
+import { variantOf } from "./tiers.ts";
 
 /** Presses Tab until the control has the focus, and fails if Tab never reaches it. */
 async function tabTo(
@@ -41,21 +42,25 @@ test("etcd: type a command, inspect its key, then crash and restart the member t
   await expect(member(page, id)).toHaveAccessibleName(/follower|leader/);
 });
 
-test("locks: step a client, and make the resource check fencing tokens", async ({ page }) => {
-  await page.goto(`/?seed=${SEED}`);
-  await expect(leader(page)).toHaveCount(1);
-  await tabTo(page, "link", "Locks");
-  await page.keyboard.press("Enter");
-  const fencing = page.getByRole("group", { name: "Shared counter" });
-  await tabTo(page, "combobox", "Check fencing tokens");
-  await page.keyboard.press("ArrowDown");
-  await expect(fencing).toHaveAttribute("data-fenced");
+test(
+  "locks: step a client, and make the resource check fencing tokens",
+  variantOf("etcd: type a command"),
+  async ({ page }) => {
+    await page.goto(`/?seed=${SEED}`);
+    await expect(leader(page)).toHaveCount(1);
+    await tabTo(page, "link", "Locks");
+    await page.keyboard.press("Enter");
+    const fencing = page.getByRole("group", { name: "Shared counter" });
+    await tabTo(page, "combobox", "Check fencing tokens");
+    await page.keyboard.press("ArrowDown");
+    await expect(fencing).toHaveAttribute("data-fenced");
 
-  await tabTo(page, "button", "Step through it");
-  await page.keyboard.press("Enter");
-  await tabTo(page, "button", /^Step A/);
-  await page.keyboard.press("Enter");
-  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  await page.keyboard.press("2");
-  await expect(page.getByRole("complementary", { name: "Settings" })).toBeVisible();
-});
+    await tabTo(page, "button", "Step through it");
+    await page.keyboard.press("Enter");
+    await tabTo(page, "button", /^Step A/);
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+    await page.keyboard.press("2");
+    await expect(page.getByRole("complementary", { name: "Settings" })).toBeVisible();
+  },
+);

@@ -99,29 +99,33 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
 
-test("the user loses an increment, and learns that reads must be fenced too", async ({ page }) => {
-  const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
-  const lost = page.getByRole("button", { name: "Invariant violated: 1 increment lost" });
-  await page.goto("/?sandbox=locks");
-  await page.getByRole("button", { name: "Pause A just before its write" }).click();
-  await expect(page.getByText("A is paused before its write.")).toBeVisible();
-  await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-  await page.getByRole("button", { name: "Let A write" }).click();
-  await expect(lost).toBeVisible();
+test(
+  "the user loses an increment, and learns that reads must be fenced too",
+  variantOf("five offered clicks lose an update"),
+  async ({ page }) => {
+    const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
+    const lost = page.getByRole("button", { name: "Invariant violated: 1 increment lost" });
+    await page.goto("/?sandbox=locks");
+    await page.getByRole("button", { name: "Pause A just before its write" }).click();
+    await expect(page.getByText("A is paused before its write.")).toBeVisible();
+    await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
+    await page.getByRole("button", { name: "Let A write" }).click();
+    await expect(lost).toBeVisible();
 
-  await page.getByRole("button", { name: "Go back and fence writes" }).click();
-  await expect(fencing).toHaveValue("writes");
-  await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
-  await page.getByRole("button", { name: "Let A write earlier" }).click();
-  await expect(lost).toBeVisible();
-  await expect(fencing).toHaveValue("writes");
+    await page.getByRole("button", { name: "Go back and fence writes" }).click();
+    await expect(fencing).toHaveValue("writes");
+    await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
+    await page.getByRole("button", { name: "Let A write earlier" }).click();
+    await expect(lost).toBeVisible();
+    await expect(fencing).toHaveValue("writes");
 
-  await page.getByRole("button", { name: "Go back and fence reads too" }).click();
-  await expect(page.getByText(/^A’s write was refused: token 2 is lower than \d/)).toBeVisible();
-  await expect(page.getByRole("heading", { name: /exited|went wrong|two/i })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
-  await expect(fencing).toHaveValue("reads");
-});
+    await page.getByRole("button", { name: "Go back and fence reads too" }).click();
+    await expect(page.getByText(/^A’s write was refused: token 2 is lower than \d/)).toBeVisible();
+    await expect(page.getByRole("heading", { name: /exited|went wrong|two/i })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
+    await expect(fencing).toHaveValue("reads");
+  },
+);
 
 test("a lab can protect the file in place of the counter", async ({ page }) => {
   await page.goto("/?sandbox=locks");

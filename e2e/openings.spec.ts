@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { variantOf } from "./tiers.ts";
 
 /** @returns a function that lets the engines arrive, and gives the names of those that were requested */
 async function openWithoutEngine(page: Page, query: string) {
@@ -17,17 +18,21 @@ async function openWithoutEngine(page: Page, query: string) {
   return { arrive, engines };
 }
 
-test("Raft keeps an early click, and continues that run after a reload", async ({ page }) => {
-  const { arrive, engines } = await openWithoutEngine(page, "raft");
-  await member(page, "n2").click();
-  arrive();
-  await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
-  expect(engines).toEqual(["register"]);
-  // The page can save a command only after its worker has sent the recording, which comes before the election.
-  await expect(member(page, "n1")).toHaveAccessibleName(/term [1-9]/);
-  await page.reload();
-  await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
-});
+test(
+  "Raft keeps an early click, and continues that run after a reload",
+  variantOf("Locks keeps an early click"),
+  async ({ page }) => {
+    const { arrive, engines } = await openWithoutEngine(page, "raft");
+    await member(page, "n2").click();
+    arrive();
+    await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
+    expect(engines).toEqual(["register"]);
+    // The page can save a command only after its worker has sent the recording, which comes before the election.
+    await expect(member(page, "n1")).toHaveAccessibleName(/term [1-9]/);
+    await page.reload();
+    await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
+  },
+);
 
 for (const [query, tag] of [
   ["etcd&stack", []],

@@ -40,7 +40,9 @@ test.describe("after Next", () => {
   test.use({ frameClock: FAST });
 
   for (const [id, scene, says, ...shows] of DECISIVE)
-    test(`${id} rests in scene ${scene} on what its caption says`, async ({ page }) => {
+    test(`${id} rests in scene ${scene} on what its caption says`, {
+      tag: ["tour", "first-election", "revisions"].includes(id) ? [] : "@long",
+    }, async ({ page }) => {
       await page.goto(`/?story=${id}&scene=${scene - 1}&autoplay=0`);
       await waitsAt(page, scene - 1);
       await nextButton(page).click();

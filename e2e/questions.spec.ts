@@ -1,5 +1,6 @@
 /** The common questions and the sliders on Learn, and the way from there to the cases. */
 import { QUESTIONS } from "../engine/questions.ts";
+import { FAST } from "./clock.ts";
 import { expect, test } from "./harness.ts";
 
 const UNRELATED = [
@@ -10,18 +11,22 @@ const UNRELATED = [
   "租房的租约最短多久",
 ];
 
-test("under a path prefix, a typed question leads to its answer and its run", async ({ page, prefixed }) => {
-  await page.goto(`${prefixed}stories/`);
-  const answer = page.locator(".rows [data-answers]");
-  await page.getByRole("searchbox").fill("my write timed out, was it applied?");
-  await expect(answer).toContainText("the outcome is unknown");
-  await answer.getByRole("link").click();
-  await expect(page).toHaveURL(`${prefixed}question/unacknowledged-write/`);
-  await expect(page.locator('meta[property="og:description"]')).toHaveAttribute("content", /^Yes: if the leader/);
-  const run = page.frameLocator("iframe");
-  await expect(run.getByText("n1 replicates “x”, and crashes.").first()).toBeVisible();
-  await run.getByRole("button", { name: /^Play/ }).click();
-  await expect(run.getByText("The next leader commits it.").first()).toBeVisible({ timeout: 45_000 });
+test.describe(() => {
+  test.use({ frameClock: FAST });
+
+  test("under a path prefix, a typed question leads to its answer and its run", async ({ page, prefixed }) => {
+    await page.goto(`${prefixed}stories/`);
+    const answer = page.locator(".rows [data-answers]");
+    await page.getByRole("searchbox").fill("my write timed out, was it applied?");
+    await expect(answer).toContainText("the outcome is unknown");
+    await answer.getByRole("link").click();
+    await expect(page).toHaveURL(`${prefixed}question/unacknowledged-write/`);
+    await expect(page.locator('meta[property="og:description"]')).toHaveAttribute("content", /^Yes: if the leader/);
+    const run = page.frameLocator("iframe");
+    await expect(run.getByText("n1 replicates “x”, and crashes.").first()).toBeVisible();
+    await run.getByRole("button", { name: /^Play/ }).click();
+    await expect(run.getByText("The next leader commits it.").first()).toBeVisible({ timeout: 45_000 });
+  });
 });
 
 test("each question gets its own answer in both languages, and an unrelated one gets none", async ({ page }) => {

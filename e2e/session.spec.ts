@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { jsonIn, leader, member, openPanel, pause, shareLink, virtualTime } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
 import { chooseInMenu, section } from "./header.ts";
+import { variantOf } from "./tiers.ts";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const alerts = (page: Page) => page.getByRole("alert").filter({ hasText: /\S/ });
@@ -54,7 +55,9 @@ for (const [name, url] of [
   ["the home page", "/"],
   ["a story", "/story/crash-the-leader/?scene=2"],
 ] as const)
-  test(`${name} keeps a command through a reload in the very frame that shows it`, async ({ page }) => {
+  test(`${name} keeps a command through a reload in the very frame that shows it`, {
+    tag: name !== "the Raft sandbox" ? [] : "@long",
+  }, async ({ page }) => {
     // The engine's answers arrive late, as on a busy machine.
     await page.addInitScript(() => {
       globalThis.Worker = class extends Worker {
@@ -86,22 +89,26 @@ test("a damaged saved run gives a notice and a fresh start", async ({ page }) =>
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("without storage, switching sandboxes still keeps the run", async ({ page }) => {
-  await page.addInitScript(() =>
-    Object.defineProperty(window, "sessionStorage", {
-      get() {
-        throw new Error("denied");
-      },
-    }),
-  );
-  await page.goto("/?sandbox=raft");
-  await crashN1(page);
-  await section(page, "etcd").click();
-  await expect(page.locator("#console-line")).toBeVisible();
-  await section(page, "Raft").click();
-  await expect(member(page, "n5")).toBeVisible();
-  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
-});
+test(
+  "without storage, switching sandboxes still keeps the run",
+  variantOf("a run survives reload"),
+  async ({ page }) => {
+    await page.addInitScript(() =>
+      Object.defineProperty(window, "sessionStorage", {
+        get() {
+          throw new Error("denied");
+        },
+      }),
+    );
+    await page.goto("/?sandbox=raft");
+    await crashN1(page);
+    await section(page, "etcd").click();
+    await expect(page.locator("#console-line")).toBeVisible();
+    await section(page, "Raft").click();
+    await expect(member(page, "n5")).toBeVisible();
+    await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+  },
+);
 
 async function enter(page: Page, line: string, answer: string | RegExp): Promise<void> {
   await (await openPanel(page, "Console")).getByRole("textbox", { name: "Command" }).fill(line);

@@ -6,6 +6,7 @@ import { expect, openSandboxed, test } from "./harness.ts";
 import { expectCleanLayout } from "./layout/check.ts";
 import { expectSeen } from "./layout/seen.ts";
 import { card, expectEntries, expectKeys, scrolling } from "./picture.ts";
+import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
@@ -35,7 +36,7 @@ test("the lock survives the leader's crash, and nothing scrolls or moves", { tag
   expect(await scrolling(page)).toEqual([]);
 });
 
-test("stepping lets C win although A started first", { tag: "@quick" }, async ({ page }) => {
+test("stepping lets C win although A started first", async ({ page }) => {
   // At Auto speed, each step would travel for seconds.
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?story=lock-queue&stack&autoplay=1");
@@ -113,16 +114,20 @@ test("an entry is followed by keyboard through its stages, and the view travels"
   await expect(frame.locator("[data-entry]").first()).toBeVisible();
 });
 
-test("a user's own lock has the layers, and ZooKeeper is not said to use Raft", async ({ page }) => {
-  await page.goto("/?sandbox=locks&edit=etcd-fixed&stack");
-  await expectKeys(page, /job: held by/, 45_000);
-  await button(page, "Step through it").click();
-  await button(page, "Step B").click();
-  await expect(card(page, "B")).toContainText(/await/);
-  await expect(page.getByRole("region", { name: "Code" }).first()).toContainText("etcd3");
-  await page.goto("/?sandbox&story=three-clients-zookeeper&stack");
-  await expect(layer(page, "log")).toContainText("Raft stands in for ZooKeeper’s ZAB");
-});
+test(
+  "a user's own lock has the layers, and ZooKeeper is not said to use Raft",
+  variantOf("the lock survives the leader"),
+  async ({ page }) => {
+    await page.goto("/?sandbox=locks&edit=etcd-fixed&stack");
+    await expectKeys(page, /job: held by/, 45_000);
+    await button(page, "Step through it").click();
+    await button(page, "Step B").click();
+    await expect(card(page, "B")).toContainText(/await/);
+    await expect(page.getByRole("region", { name: "Code" }).first()).toContainText("etcd3");
+    await page.goto("/?sandbox&story=three-clients-zookeeper&stack");
+    await expect(layer(page, "log")).toContainText("Raft stands in for ZooKeeper’s ZAB");
+  },
+);
 
 for (const [query, width, colorScheme, tag, wait] of [
   ["locks", 1366, "dark", ["@long"]],

@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { member } from "./cluster.ts";
 import { expect, hold, test } from "./harness.ts";
+import { variantOf } from "./tiers.ts";
 
 const SCRIPTS = /assets\/(?!_virtual_worker).*\.js/;
 const ENGINE = /worker-program/;
@@ -55,7 +56,7 @@ const LOOKS = [
   { width: 390, height: 844, query: "", hasInter: false, tag: ["@long"] },
   { width: 360, height: 740, query: "", hasInter: true, tag: ["@long"] },
   { width: 768, height: 1_024, query: "", hasInter: false, tag: ["@long"] },
-  { width: 1_920, height: 1_080, query: "", hasInter: false, tag: [] },
+  { width: 1_920, height: 1_080, query: "", hasInter: false, tag: ["@long"] },
 ];
 
 for (const { width, height, query, hasInter, tag } of LOOKS)
@@ -132,17 +133,21 @@ test("L on the still gives the same link as a crash that the engine makes at tha
   expect(await linkAfterCrash(true)).toBe(await linkAfterCrash(false));
 });
 
-test("a crash that the still has shown survives one reload, and then another", async ({ page }) => {
-  const { goLive, engine } = await openStill(page, "");
-  await button(page, "Crash the leader").click();
-  await page.reload({ waitUntil: "commit" });
-  await goLive();
-  await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
-  await page.reload({ waitUntil: "commit" });
-  engine();
-  await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
-  await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
-});
+test(
+  "a crash that the still has shown survives one reload, and then another",
+  variantOf("the keyboard crashes the leader on the still"),
+  async ({ page }) => {
+    const { goLive, engine } = await openStill(page, "");
+    await button(page, "Crash the leader").click();
+    await page.reload({ waitUntil: "commit" });
+    await goLive();
+    await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
+    await page.reload({ waitUntil: "commit" });
+    engine();
+    await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
+    await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
+  },
+);
 
 test("other clicks are marked and wait for the engine, and so does a crash that follows one", async ({ page }) => {
   const { goLive, engine } = await openStill(page, "");
@@ -157,13 +162,17 @@ test("other clicks are marked and wait for the engine, and so does a crash that 
   for (const id of ["n2", "n1"]) await expect(member(page, id)).toHaveAccessibleName(/crashed/);
 });
 
-test("Run on the still of etcd's page runs its command", async ({ page }) => {
-  const { goLive, engine } = await openStill(page, "sandbox=etcd&stack");
-  await still(page).getByText("Run", { exact: true }).click();
-  await goLive();
-  engine();
-  await expect(page.getByRole("log").first()).toContainText(/put greeting hello.*OK/s);
-});
+test(
+  "Run on the still of etcd's page runs its command",
+  variantOf("commands that are typed on it"),
+  async ({ page }) => {
+    const { goLive, engine } = await openStill(page, "sandbox=etcd&stack");
+    await still(page).getByText("Run", { exact: true }).click();
+    await goLive();
+    engine();
+    await expect(page.getByRole("log").first()).toContainText(/put greeting hello.*OK/s);
+  },
+);
 
 test("commands that are typed on it run in order, and a line that is half typed goes on", async ({ page }) => {
   const { goLive, engine } = await openStill(page, "sandbox=etcd&stack");
@@ -224,7 +233,9 @@ for (const [problem, answer] of [
   ["is missing", { status: 404 }],
   ["is damaged", { contentType: "text/javascript", body: 'export default "AAAA";' }],
 ] as const)
-  test(`if the still ${problem}, the page opens without it`, async ({ context }) => {
+  test(`if the still ${problem}, the page opens without it`, { tag: problem === "is damaged" ? [] : "@long" }, async ({
+    context,
+  }) => {
     const page = await context.newPage();
     await page.route(/\/stills\//, (route) => route.fulfill(answer));
     const scripts = await hold(page, SCRIPTS);

@@ -8,6 +8,7 @@ import { chooseInMenu } from "./header.ts";
 import { linkAfter } from "./layout/states.ts";
 import { pickLock } from "./lock-picker.ts";
 import { card, expectKeys } from "./picture.ts";
+import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
@@ -21,32 +22,36 @@ async function crashBeforeCopy(page: Page): Promise<void> {
   await button(page, "Crash before the copy").click();
 }
 
-test("eight clicks show two holders on Redis, and one under the same fault on etcd", async ({ page }) => {
-  test.slow();
-  await page.goto("/");
-  await pickLock(page, "SET NX PX");
-  await expect(page.getByText("That short wait is our choice")).toBeVisible();
-  await crashBeforeCopy(page);
-  await expect(headline(page)).toContainText("A holds the lock, but only n1 knows");
-  await expect(headline(page)).toContainText(/both think.*said OK to A before n2 had the key/, SLOW);
-  await expect(button(page, "Play")).toBeVisible();
-  await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(2);
-  await expect(button(page, "Restart n1")).toBeVisible();
+test(
+  "eight clicks show two holders on Redis, and one under the same fault on etcd",
+  variantOf("Redis has its own offer"),
+  async ({ page }) => {
+    test.slow();
+    await page.goto("/");
+    await pickLock(page, "SET NX PX");
+    await expect(page.getByText("That short wait is our choice")).toBeVisible();
+    await crashBeforeCopy(page);
+    await expect(headline(page)).toContainText("A holds the lock, but only n1 knows");
+    await expect(headline(page)).toContainText(/both think.*said OK to A before n2 had the key/, SLOW);
+    await expect(button(page, "Play")).toBeVisible();
+    await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(2);
+    await expect(button(page, "Restart n1")).toBeVisible();
 
-  await pickLock(page, "Fair lock");
-  await crashBeforeCopy(page);
-  await expect(headline(page)).toContainText("nobody is told OK. The answer waits until a majority has a copy.");
-  await expect(headline(page)).toContainText(/is elected.*no client relies on it/, SLOW);
-  await expect(headline(page)).toContainText("holds the lock", SLOW);
-  await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(1);
+    await pickLock(page, "Fair lock");
+    await crashBeforeCopy(page);
+    await expect(headline(page)).toContainText("nobody is told OK. The answer waits until a majority has a copy.");
+    await expect(headline(page)).toContainText(/is elected.*no client relies on it/, SLOW);
+    await expect(headline(page)).toContainText("holds the lock", SLOW);
+    await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(1);
 
-  await page.goBack();
-  await expect(headline(page)).toContainText("both think they hold the lock");
-  await page.goBack();
-  await expect(page.getByText("A simulated etcd cluster")).toBeAttached();
-  await page.goForward();
-  await expect(headline(page)).toContainText("both think they hold the lock");
-});
+    await page.goBack();
+    await expect(headline(page)).toContainText("both think they hold the lock");
+    await page.goBack();
+    await expect(page.getByText("A simulated etcd cluster")).toBeAttached();
+    await page.goForward();
+    await expect(headline(page)).toContainText("both think they hold the lock");
+  },
+);
 
 test("Redis has its own offer, menus, following and steps", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -126,7 +131,9 @@ for (const [program, words, others] of [
   ["redis-token-published", "our choice", /story-zookeeper|engine-zookeeper|stack-etcd|engine-etcd(?:-kubernetes)?\./],
   ["zookeeper-mended", "ZAB", /story-redis|engine-redis\.|stack-etcd|engine-etcd(?:-kubernetes)?\./],
 ] as const)
-  test(`an embedded story or run of ${program} has the picture, and loads no other system`, async ({ page }) => {
+  test(`an embedded story or run of ${program} has the picture, and loads no other system`, {
+    tag: program === "redis-token-published" ? [] : "@long",
+  }, async ({ page }) => {
     const captions = [
       { at: 1.2, heading: "n1 is gone" },
       { at: 5, heading: "Another takes over" },
@@ -149,19 +156,23 @@ for (const [program, words, others] of [
     expect(requested.filter((url) => others.test(url))).toEqual([]);
   });
 
-test("ZooKeeper's suggested captions name no term, and open in the story", async ({ page }) => {
-  test.slow();
-  await page.goto("/");
-  await pickLock(page, "ZooKeeper lock");
-  await expect(page.locator("[data-picture]")).toContainText("ZAB");
-  await expect(headline(page)).toContainText("B holds the lock", SLOW);
-  await button(page, "Crash the leader").click();
-  await expect(headline(page)).toContainText("C holds the lock", SLOW);
-  await chooseInMenu(page, "Annotate");
-  await addSuggested(page, /n[23] (becomes the|is the new) leader/, "Another takes over.");
-  await expect(page.locator("main")).not.toContainText(/term \d|votes/);
-  await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
-  await page.goto(await page.locator("input[readonly]").inputValue());
-  await expect(page.getByRole("group", { name: "Suggested" })).toBeHidden();
-  await expect(page.locator("[data-picture]")).toContainText("ZAB");
-});
+test(
+  "ZooKeeper's suggested captions name no term, and open in the story",
+  variantOf("a first draft of Redis"),
+  async ({ page }) => {
+    test.slow();
+    await page.goto("/");
+    await pickLock(page, "ZooKeeper lock");
+    await expect(page.locator("[data-picture]")).toContainText("ZAB");
+    await expect(headline(page)).toContainText("B holds the lock", SLOW);
+    await button(page, "Crash the leader").click();
+    await expect(headline(page)).toContainText("C holds the lock", SLOW);
+    await chooseInMenu(page, "Annotate");
+    await addSuggested(page, /n[23] (becomes the|is the new) leader/, "Another takes over.");
+    await expect(page.locator("main")).not.toContainText(/term \d|votes/);
+    await expect(page.locator("input[readonly]")).toHaveValue(/#s=/);
+    await page.goto(await page.locator("input[readonly]").inputValue());
+    await expect(page.getByRole("group", { name: "Suggested" })).toBeHidden();
+    await expect(page.locator("[data-picture]")).toContainText("ZAB");
+  },
+);

@@ -1,7 +1,11 @@
 /** A teacher's exercises on the Raft page. Each journey makes at most five clicks. */
 import type { Page } from "@playwright/test";
+import { FAST } from "./clock.ts";
 import { member } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
+import { variantOf } from "./tiers.ts";
+
+test.use({ frameClock: FAST });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const headline = (page: Page) => page.locator("[data-headline]");
@@ -45,17 +49,21 @@ for (const members of [3, 5]) {
     await expect(written(page, leader)).toHaveCount(0, PLAYED);
   });
 
-  test(`a stale leader of ${members} members accepts a write, which is overwritten`, tier, async ({ page }) => {
-    test.slow();
-    // The switch is the first click.
-    const leader = await open(page, `members=${members}&rules=paper`);
-    await button(page, "Partition…").click();
-    await button(page, "Partition").click();
-    await button(page, `Write to ${leader}`).click(PLAYED);
-    await expect(written(page, leader)).toHaveCount(1, PLAYED);
-    await button(page, "Heal").click();
-    await expect(written(page, leader)).toHaveCount(0, PLAYED);
-  });
+  test(
+    `a stale leader of ${members} members accepts a write, which is overwritten`,
+    variantOf("3 members lose a write"),
+    async ({ page }) => {
+      test.slow();
+      // The switch is the first click.
+      const leader = await open(page, `members=${members}&rules=paper`);
+      await button(page, "Partition…").click();
+      await button(page, "Partition").click();
+      await button(page, `Write to ${leader}`).click(PLAYED);
+      await expect(written(page, leader)).toHaveCount(1, PLAYED);
+      await button(page, "Heal").click();
+      await expect(written(page, leader)).toHaveCount(0, PLAYED);
+    },
+  );
 }
 
 test("a member's menu has its timer, and the help lists the keys", async ({ page }) => {

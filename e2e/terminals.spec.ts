@@ -5,6 +5,7 @@ import { FAST, FEW_FRAMES } from "./clock.ts";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
 import { expectSeen } from "./layout/seen.ts";
+import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 768 }, frameClock: FAST });
 
@@ -126,7 +127,7 @@ test("a pasted script goes on after a password prompt, a loop and a timeout", as
   await expect(page.getByRole("log")).toContainText(SCRIPT_RESULT);
 });
 
-test("that script gives the same result through run", async ({ page, hosts }) => {
+test("that script gives the same result through run", variantOf("a pasted script goes on"), async ({ page, hosts }) => {
   await page.goto(`${hosts.site}examples/tutorial/index.html`);
   await expect(page.frameLocator("iframe").getByRole("log")).toBeAttached(SLOWED);
   await page

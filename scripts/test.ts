@@ -34,6 +34,7 @@ export async function main(args: string[]) {
   delete process.env["NODE_ENV"];
   const verbose = Boolean(values.verbose || values.long);
   console.log(`Stages to run: ${stages.length}. Each reports when it ends; --verbose shows their progress.`);
+  const elapsed = stopwatch();
   const installing = installTools(verbose ? [] : stages);
   // Most stages use one core, so two workers take them from one queue.
   const queue = stages.filter(({ alone }) => !alone).values();
@@ -46,7 +47,7 @@ export async function main(args: string[]) {
     ),
   );
   const { text, exitCode } = summarize(sum(results));
-  console.log(`\n${text}`);
+  console.log(`\nThe stages took ${elapsed()}.\n${text}`);
   process.exitCode = exitCode;
 }
 

@@ -22,6 +22,7 @@ jobs:
         # Jobs start in this order. The browser tests take longest, and go stale soonest.
         stage:
           - "end-to-end tests"
+          - "mutants"
           - "live: raft"
           - "live: etcd"
           - "live: etcd 3.4.23"
@@ -42,6 +43,8 @@ jobs:
           - "live: pg"
           - "narration"
           - "parser work"
+          - "slow unit tests"
+          - "listings with planted mistakes"
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:

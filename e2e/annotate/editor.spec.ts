@@ -8,7 +8,9 @@ import { CORPUS } from "../links/corpus.ts";
 import { addSuggested, button, download, marksOf, setTime } from "./editor.ts";
 import { chooseInMenu } from "../header.ts";
 import { openScenes } from "../lesson.ts";
+import { storedBy } from "../links/stored.ts";
 import { pickLock } from "../lock-picker.ts";
+import { variantOf } from "../tiers.ts";
 
 const fragmentOf = (name: string): string =>
   /#.*/.exec(CORPUS.find((link) => link.name === name)?.address ?? "")?.[0] ?? "";
@@ -74,16 +76,8 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
 test("a first draft of Redis's two holders ends on them, and its offline file opens on them", async ({ page }, {
   outputDir,
 }) => {
-  // With reduced motion, the run would not start by itself.
-  await page.emulateMedia({ reducedMotion: "no-preference" });
-  await page.goto("/");
-  await pickLock(page, "SET NX PX");
-  await expect(page.getByText("That short wait is our choice")).toBeVisible();
-  await expect(page.locator("[data-headline]")).toContainText("A holds the lock");
-  await button(page, "More controls").click();
-  await button(page, "Crash before the copy").click();
-  await expect(page.locator("[data-headline]")).toContainText("both think", { timeout: 45_000 });
-  await expect(button(page, "Play")).toBeVisible();
+  await page.goto(`/${storedBy("4f1027d2").storedLink("redis-before-the-copy")}`);
+  await expect(page.locator("[data-headline]")).toContainText("both think");
   await chooseInMenu(page, "Annotate");
   await expect(page.getByLabel("End (s)")).toHaveValue("0.821");
   await button(page, /^Write a first draft/).click();
@@ -151,23 +145,27 @@ test("a story that is too large for a link says so, and survives a reload as a f
   expect(saved.futures.length).toBeGreaterThan(0);
 });
 
-test("without storage the editor works, and says that the draft is not saved", async ({ page }) => {
-  await page.addInitScript(() => {
-    for (const name of ["localStorage", "sessionStorage", "indexedDB"])
-      Object.defineProperty(window, name, {
-        get: () => {
-          throw new DOMException("blocked", "SecurityError");
-        },
-      });
-  });
-  await page.goto("/?sandbox=etcd&autoplay=1");
-  await expect(page.locator("[data-look=leader]")).toBeVisible();
-  await chooseInMenu(page, "Annotate");
-  await page.getByLabel("Your title").fill("Mine");
-  await expect(page.getByText("This browser cannot save the draft.")).toBeVisible();
-  await button(page, "Done editing").click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Mine");
-});
+test(
+  "without storage the editor works, and says that the draft is not saved",
+  variantOf("a full storage is reported"),
+  async ({ page }) => {
+    await page.addInitScript(() => {
+      for (const name of ["localStorage", "sessionStorage", "indexedDB"])
+        Object.defineProperty(window, name, {
+          get: () => {
+            throw new DOMException("blocked", "SecurityError");
+          },
+        });
+    });
+    await page.goto("/?sandbox=etcd&autoplay=1");
+    await expect(page.locator("[data-look=leader]")).toBeVisible();
+    await chooseInMenu(page, "Annotate");
+    await page.getByLabel("Your title").fill("Mine");
+    await expect(page.getByText("This browser cannot save the draft.")).toBeVisible();
+    await button(page, "Done editing").click();
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText("Mine");
+  },
+);
 
 test("a talk takes any link and any case", async ({ page }) => {
   for (const fragment of [fragmentOf("e8-raft-own"), "#story=holder-dies-zookeeper"]) {

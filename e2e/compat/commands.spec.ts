@@ -96,14 +96,19 @@ test("export takes a released file, and its page and kit play", async ({ install
   await expect(page.locator("html[data-view=talk][lang=zh-CN][data-theme=dark]")).toBeAttached();
 });
 
-test("export takes a slider and a released challenge file", ({ installed: { lockstep } }) => {
-  for (const source of ["control-pause", storedPath("challenges/leaderless.json")])
-    expect(lockstep("export", source, "kit/")).toMatchObject({ status: 0 });
-});
+test(
+  "export takes a slider and a released challenge file",
+  variantOf("export takes a released file"),
+  ({ installed: { lockstep } }) => {
+    for (const source of ["control-pause", storedPath("challenges/leaderless.json")])
+      expect(lockstep("export", source, "kit/")).toMatchObject({ status: 0 });
+  },
+);
 
 /** It logs, violates a property and throws after some faults, so every part of the report is filled. */
 const PROGRAM = `import Redis from "ioredis";
 import { counter, critical, me, sleep, work } from "lockstep/lab";
+import { variantOf } from "../tiers.ts";
 export default async function client() {
   const redis = new Redis();
   console.log(me);

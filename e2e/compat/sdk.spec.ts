@@ -5,8 +5,8 @@ import { unpack } from "../links/page-facts.mjs";
 import { words } from "./surface.ts";
 
 const METHODS = words("play pause next back link seek do step open set picture");
-/** `stored-runs.test.ts` replays every run to its hashes, so CI's browser embeds one link of each engine, and one file. */
-const IN_CI = new Set(["e8-embed-own", "e9-lock-first-story", "e10-raft-crash", "lock-fair-pause-story.lockstep.json"]);
+/** `stored-runs.test.ts` replays every run to its hashes, so CI's browser embeds one link and one file. */
+const IN_CI = new Set(["e10-raft-crash", "lock-fair-pause-story.lockstep.json"]);
 const tagOf = (name: string) => (IN_CI.has(name) ? [] : "@long");
 
 for (const { name, packed, kept } of RELEASED_RUNS)

@@ -5,6 +5,7 @@ import { expect, test } from "../harness.ts";
 import { linkNamed, RELEASED_RUNS } from "../links/corpus.ts";
 import { runOf, unpack } from "../links/page-facts.mjs";
 import { editor } from "../own-lock/editor.ts";
+import { variantOf } from "../tiers.ts";
 import { SITE_PATHS, words } from "./surface.ts";
 
 test("every published URL is served", async ({ baseURL }) => {
@@ -49,7 +50,7 @@ test("a talk keeps its parameters and navigation keys", async ({ page }) => {
 
 const linkOf = (name: string): string => `#s=${RELEASED_RUNS.find((run) => run.name.startsWith(name))?.packed}`;
 
-test("a link plays as a story, and opens in the editor", async ({ page }) => {
+test("a link plays as a story, and opens in the editor", variantOf("captions are added, moved"), async ({ page }) => {
   await page.goto(`/${linkOf("lock-fair-pause-story")}`);
   await expect(page.getByRole("heading", { level: 1, name: "An outage, captioned" })).toBeVisible();
   await page.goto(`/?annotate${linkOf("lock-fair-pause-story")}`);
@@ -58,17 +59,26 @@ test("a link plays as a story, and opens in the editor", async ({ page }) => {
   await expect(page.getByText(/The leader, n\d, crashes/).first()).toBeAttached({ timeout: 45_000 });
 });
 
-test("the search for a failure starts from a link or a story", async ({ page }) => {
-  for (const url of [`/?sandbox=locks&find${linkOf("e9-lock-fair-pause")}`, "/?sandbox&story=pause-open-write&find"]) {
-    await page.goto(url);
-    await expect(page.locator("[data-found]"), url).toBeVisible({
-      timeout: 45_000,
-    });
-  }
-});
+test(
+  "the search for a failure starts from a link or a story",
+  variantOf("a card leads to a story"),
+  async ({ page }) => {
+    for (const url of [
+      `/?sandbox=locks&find${linkOf("e9-lock-fair-pause")}`,
+      "/?sandbox&story=pause-open-write&find",
+    ]) {
+      await page.goto(url);
+      await expect(page.locator("[data-found]"), url).toBeVisible({
+        timeout: 45_000,
+      });
+    }
+  },
+);
 
 for (const fencing of ["writes", "off"])
-  test(`find=${fencing} and program choose what is searched`, async ({ page }) => {
+  test(`find=${fencing} and program choose what is searched`, { tag: fencing === "writes" ? [] : "@long" }, async ({
+    page,
+  }) => {
     await page.goto(`/?sandbox=locks&find=${fencing}&program=redis-token-counted`);
     await expect(page).toHaveURL(new RegExp(`find=${fencing}#s=`));
     const link = decodeLink(new URL(page.url()).hash);

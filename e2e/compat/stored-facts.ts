@@ -7,47 +7,6 @@ export const LOADING = { timeout: 45_000 };
 /** The window in which the releases' facts were seen. */
 export const WINDOW = { width: 1_366, height: 768 };
 
-/** `stored-programs.slow.test.ts` replays every run to its hash, so CI's browser opens one for each engine and view. */
-const IN_CI = new Set([
-  // Engine 10
-  "figure-8-paper",
-  "module-edited",
-  "break-it-revision-2",
-  "queue-faults",
-  "three-terminals",
-  "stack-story",
-  // Engine 11
-  "raft-partition",
-  "console-shell",
-  "force-new-cluster",
-  "lost-update-fenced",
-  "zookeeper-crash",
-  "redis-crash-stack",
-  "lesson-lease-scene",
-  "etcd-story",
-  // Engine 12
-  "console-engine-12",
-  "raft-logs-answered",
-  "redis-before-the-copy",
-  "story-zookeeper",
-  "lesson-same-fault-scene",
-  "embed-raft-exercise",
-  // Engine 13
-  "raft-slow-disk",
-  "story-labels-scene",
-  "program-redis-semaphore",
-  "lesson-fencing-scene",
-]);
-
-/** The links of a release's `expected.json`, each with the tag of its tier. */
-export function linksWithFacts(release: Release): { name: string; link: string; facts: string[]; tag: string[] }[] {
-  const { storedText } = storedBy(release);
-  return Object.entries<string[]>(JSON.parse(storedText("expected.json"))).map(([file, facts]) => {
-    const name = file.replace(".link.txt", "");
-    return { name, link: storedText(file), facts, tag: IN_CI.has(name) ? [] : ["@long"] };
-  });
-}
-
 /** The facts that a release showed at once, and that are now a click or two away. */
 const CLICKS: readonly (readonly [fact: RegExp, target: string])[] = [
   [/^Entry 5 proposed/, "[data-entry='5']"],

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { stopsOf } from "../../app/playback/replay/stops.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { variantOf } from "../tiers.ts";
 import { expect, type Hosts, test } from "./host.ts";
 import { OUTAGE, storyLink } from "./stories.ts";
 
@@ -82,23 +83,27 @@ for (const { story, viewport, query = "", isPlugin = false, tag = [] } of [
     await expect(page.locator("section.present")).toHaveText("Last");
   });
 
-test("a story goes on playing after the phone is turned", async ({ page, hosts }) => {
-  await page.setViewportSize(LANDSCAPE);
-  await page.goto(`${deckOf(hosts, builtIn("figure-8"))}#/1`);
-  await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", "1");
-  // The frame draws its first scene before the deck has connected to it, and has made a fragment of each scene.
-  await expect(page.locator(".lockstep-scene")).toHaveCount(builtIn("figure-8").stops.length - 1);
-  for (const viewport of [PORTRAIT, LANDSCAPE, PORTRAIT]) {
-    await page.setViewportSize(viewport);
-    await expect(page.locator(".scroll-page")).toHaveCount(viewport === PORTRAIT ? 3 : 0);
-    const main = mainOf(page.locator("section.present"));
-    await expect(main).toHaveAttribute("data-stands");
-    await stepTo(page, Number(await main.getAttribute("data-stands")) + 1);
-    await expect(page.locator("iframe")).toBeInViewport({ ratio: 0.99 });
-    // The deck saves its scroll position a little later, and loses its place if the phone is turned before that.
-    if (viewport === PORTRAIT) await page.waitForFunction(hasSavedPosition);
-  }
-});
+test(
+  "a story goes on playing after the phone is turned",
+  variantOf("the scroll view plays"),
+  async ({ page, hosts }) => {
+    await page.setViewportSize(LANDSCAPE);
+    await page.goto(`${deckOf(hosts, builtIn("figure-8"))}#/1`);
+    await expect(mainOf(page.locator("section.present"))).toHaveAttribute("data-stands", "1");
+    // The frame draws its first scene before the deck has connected to it, and has made a fragment of each scene.
+    await expect(page.locator(".lockstep-scene")).toHaveCount(builtIn("figure-8").stops.length - 1);
+    for (const viewport of [PORTRAIT, LANDSCAPE, PORTRAIT]) {
+      await page.setViewportSize(viewport);
+      await expect(page.locator(".scroll-page")).toHaveCount(viewport === PORTRAIT ? 3 : 0);
+      const main = mainOf(page.locator("section.present"));
+      await expect(main).toHaveAttribute("data-stands");
+      await stepTo(page, Number(await main.getAttribute("data-stands")) + 1);
+      await expect(page.locator("iframe")).toBeInViewport({ ratio: 0.99 });
+      // The deck saves its scroll position a little later, and loses its place if the phone is turned before that.
+      if (viewport === PORTRAIT) await page.waitForFunction(hasSavedPosition);
+    }
+  },
+);
 
 for (const { story, isPlugin = false, tag = [] } of [
   { story: OWN },

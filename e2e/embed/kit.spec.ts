@@ -6,6 +6,7 @@ import { unzipSync } from "fflate";
 import { listFiles, readText, write } from "../../scripts/lib/files.ts";
 import { chooseInMenu } from "../header.ts";
 import { SITE } from "../site.ts";
+import { variantOf } from "../tiers.ts";
 import { expect, serveFolder, test } from "./host.ts";
 import { writePage } from "./post.ts";
 import { clickInScaledFrame } from "./scaled-frame.ts";
@@ -123,26 +124,28 @@ for (const format of ["HTML", "reveal.js", "iframe"])
       },
     );
 
-test("a second kit is unzipped over the first, and both stories play in a deck on disk", async ({ page, context }, {
-  outputDir,
-}) => {
-  const namesake = { ...OUTAGE, captions: [{ at: 0.5, heading: "Another day." }] };
-  const first = await takeKit(page, { url: ownStory(OUTAGE) }, "reveal.js", outputDir);
-  const second = await takeKit(page, { url: ownStory(namesake) }, "reveal.js", outputDir);
-  // The browser logs that a page on disk cannot fetch, so this page is not watched.
-  const deck = await context.newPage();
-  await deck.emulateMedia({ reducedMotion: "reduce" });
-  await deck.goto(await writePage(outputDir, first.code + second.code));
-  // A story draws its title before the deck learns of its steps, and a key in between would be lost.
-  await expect(deck.locator(".reveal.ready section:has(.fragment)")).toHaveCount(2);
-  const headings = [...OUTAGE.captions.map(({ heading }) => heading), OUTAGE.title];
-  for (const [i, ofStory] of [headings, ["Another day."]].entries()) {
-    const heading = deck.locator("iframe").nth(i).contentFrame().locator("h1");
-    await expect(heading).toHaveText(OUTAGE.title);
-    for (const next of ofStory) {
+test(
+  "a second kit is unzipped over the first, and both stories play in a deck on disk",
+  variantOf("a kit plays its stories, grows"),
+  async ({ page, context }, { outputDir }) => {
+    const namesake = { ...OUTAGE, captions: [{ at: 0.5, heading: "Another day." }] };
+    const first = await takeKit(page, { url: ownStory(OUTAGE) }, "reveal.js", outputDir);
+    const second = await takeKit(page, { url: ownStory(namesake) }, "reveal.js", outputDir);
+    // The browser logs that a page on disk cannot fetch, so this page is not watched.
+    const deck = await context.newPage();
+    await deck.emulateMedia({ reducedMotion: "reduce" });
+    await deck.goto(await writePage(outputDir, first.code + second.code));
+    // A story draws its title before the deck learns of its steps, and a key in between would be lost.
+    await expect(deck.locator(".reveal.ready section:has(.fragment)")).toHaveCount(2);
+    const headings = [...OUTAGE.captions.map(({ heading }) => heading), OUTAGE.title];
+    for (const [i, ofStory] of [headings, ["Another day."]].entries()) {
+      const heading = deck.locator("iframe").nth(i).contentFrame().locator("h1");
+      await expect(heading).toHaveText(OUTAGE.title);
+      for (const next of ofStory) {
+        await deck.keyboard.press("PageDown");
+        await expect(heading).toHaveText(next);
+      }
       await deck.keyboard.press("PageDown");
-      await expect(heading).toHaveText(next);
     }
-    await deck.keyboard.press("PageDown");
-  }
-});
+  },
+);

@@ -49,15 +49,17 @@ async function expectReadable(page: Page, fragment: string, scenes: number, size
 
 for (const { id, script } of IN_THE_PICTURE)
   for (const size of SIZES) {
-    // CI tries every lesson in the smallest frame, and one lesson of each picture in all of them.
-    const isInCi = size === SIZES[0] || ["fair-lock", "log-replication", "watch"].includes(id);
+    // CI tries one lesson of each picture, in the smallest frame.
+    const isInCi = size === SIZES[0] && ["fair-lock", "log-replication", "watch"].includes(id);
     test(`${id} is readable in a frame of ${size.width}x${size.height}`, isInCi ? {} : { tag: "@long" }, ({ page }) =>
       expectReadable(page, `story=${id}`, script.scenes.length, [size]),
     );
   }
 
 for (const show of ["stack", "clients"] as const)
-  test(`a user's story of the home page that shows ${show} is readable in low frames`, async ({ page }) => {
+  test(`a user's story of the home page that shows ${show} is readable in low frames`, {
+    tag: show === "stack" ? [] : "@long",
+  }, async ({ page }) => {
     const text =
       "The followers hear no heartbeat, so their timers run down, and the first to reach zero asks for votes.";
     const captions = [1.5, 2.5, 4].map((at) => ({ at, heading: `At ${at} seconds.`, text }));

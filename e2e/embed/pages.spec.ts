@@ -46,9 +46,10 @@ test("the SDK's page crashes the leader", async ({ page, hosts }) => {
   await expect(page.frameLocator("iframe").getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
 });
 
-test("the Embed dialog's snippet plays on a dark Chinese page with only the policy that the dialog lists", {
-  tag: "@quick",
-}, async ({ page, hosts }) => {
+test("the Embed dialog's snippet plays on a dark Chinese page with only the policy that the dialog lists", async ({
+  page,
+  hosts,
+}) => {
   await page.goto(`${hosts.site}?story=figure-8&autoplay=0`);
   await chooseInMenu(page, "Embed");
   const dialog = page.getByRole("dialog");

@@ -47,7 +47,9 @@ for (const [kind, story] of [
   ["story", "pause-open-write"],
   ["case", "pause-fenced-write"],
 ] as const) {
-  test(`a lock ${kind} reports its holders, their overlap and its verdict`, async ({ page, hosts }) => {
+  test(`a lock ${kind} reports its holders, their overlap and its verdict`, {
+    tag: kind === "story" ? [] : "@long",
+  }, async ({ page, hosts }) => {
     await hosts.mount(page, { story });
     const { says } = await page.evaluate(() => mounted.set({ speed: "max" }).then(() => mounted.until("verdict")));
     expect(says).toMatch(kind === "story" ? /lost/ : /refuse|fence/i);

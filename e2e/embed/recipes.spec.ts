@@ -133,35 +133,37 @@ test(
 );
 
 for (const instant of [false, true])
-  test(`MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`, {
-    tag: !instant ? [] : "@long",
-  }, async ({ page, installed }) => {
-    const { folder, builtIn, own } = await project(installed, "MkDocs", instant ? KIT : "/lockstep/");
-    write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
-    write(join(folder, "docs/ops/2026/outage.md"), `# Outage\n\n${builtIn}\n\nMy own run:\n\n${own}\n`);
-    const url = await serveMkDocs(folder, { instant, prefix: instant ? BASE.slice(1) : "" });
-    await Promise.all([instant && page.waitForResponse(/sitemap/), page.goto(url)]);
-    await page.evaluate(() => (window.name = String(performance.timeOrigin)));
-    const [first, second] = [page.locator("lockstep-story").first(), page.locator("lockstep-story").last()];
-    const frame = second.frameLocator("iframe");
-    await page.getByRole("link", { name: "The postmortem" }).click();
-    await expect(frame.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
-    expect(await page.evaluate(() => window.name === String(performance.timeOrigin))).toBe(instant);
-    await expect(page.locator("article img:visible")).toHaveCount(1);
-    await expect(first.locator("a > img")).toHaveCount(1);
-    await expect(second.locator("a")).toHaveText(TITLE);
+  test(
+    `MkDocs Material ${instant ? "with" : "without"} instant navigation plays embeds on nested pages, in its palette`,
+    variantOf("VitePress builds and plays embeds"),
+    async ({ page, installed }) => {
+      const { folder, builtIn, own } = await project(installed, "MkDocs", instant ? KIT : "/lockstep/");
+      write(join(folder, "docs/index.md"), "# Home\n\n[The postmortem](ops/2026/outage.md)\n");
+      write(join(folder, "docs/ops/2026/outage.md"), `# Outage\n\n${builtIn}\n\nMy own run:\n\n${own}\n`);
+      const url = await serveMkDocs(folder, { instant, prefix: instant ? BASE.slice(1) : "" });
+      await Promise.all([instant && page.waitForResponse(/sitemap/), page.goto(url)]);
+      await page.evaluate(() => (window.name = String(performance.timeOrigin)));
+      const [first, second] = [page.locator("lockstep-story").first(), page.locator("lockstep-story").last()];
+      const frame = second.frameLocator("iframe");
+      await page.getByRole("link", { name: "The postmortem" }).click();
+      await expect(frame.getByRole("heading", { level: 1 })).toHaveText(OUTAGE.title);
+      expect(await page.evaluate(() => window.name === String(performance.timeOrigin))).toBe(instant);
+      await expect(page.locator("article img:visible")).toHaveCount(1);
+      await expect(first.locator("a > img")).toHaveCount(1);
+      await expect(second.locator("a")).toHaveText(TITLE);
 
-    await page.getByTitle("Switch to dark mode").click();
-    await expect(first.locator("button img")).toHaveAttribute("src", /poster\.en\.dark\.svg$/);
-    await expect(frame.locator("html")).toHaveAttribute("data-theme", "dark");
-    await first.getByRole("button").click();
-    await expect(first.frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
+      await page.getByTitle("Switch to dark mode").click();
+      await expect(first.locator("button img")).toHaveAttribute("src", /poster\.en\.dark\.svg$/);
+      await expect(frame.locator("html")).toHaveAttribute("data-theme", "dark");
+      await first.getByRole("button").click();
+      await expect(first.frameLocator("iframe").getByRole("button", PAUSE)).toBeVisible();
 
-    await page.getByRole("link", { name: "Runbook" }).first().click();
-    await page.getByRole("link", { name: "The postmortem" }).click();
-    await frame.getByRole("button", { name: /^Play(, \d+ s)?: / }).press("Enter");
-    await expect(frame.getByRole("button", PAUSE)).toBeVisible();
-  });
+      await page.getByRole("link", { name: "Runbook" }).first().click();
+      await page.getByRole("link", { name: "The postmortem" }).click();
+      await frame.getByRole("button", { name: /^Play(, \d+ s)?: / }).press("Enter");
+      await expect(frame.getByRole("button", PAUSE)).toBeVisible();
+    },
+  );
 
 test(
   "Hugo builds and plays embeds under a base path, with raw HTML forbidden",
@@ -283,21 +285,22 @@ async function expectClickerToStep(page: Page, { x, width }: Record<"x" | "width
 }
 
 // Installing Marp takes most of the time.
-test("a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it", async ({
-  page,
-  installed,
-}) => {
-  const tools = await installTool("Marp", "package-lock.json", installPackages);
-  const { folder, own } = await project(installed, "Marp", "lockstep/");
-  write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);
-  const marp = join(tools, "node_modules/@marp-team/marp-cli/marp-cli.js");
-  await succeed(folder, process.execPath, marp, "--no-stdin", "--no-config-file", "--html", "deck.md");
-  write(join(folder, "../favicon.ico"), "");
-  await page.setViewportSize({ width: 1_280, height: 720 });
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`${await serveFolder(join(folder, ".."))}project/deck.html`);
-  await expectClickerToStep(page, { x: 0, width: 1_280 });
-});
+test(
+  "a Marp slide fits its stage, and a clicker steps through its scenes, also after a click into it",
+  variantOf("VitePress builds and plays embeds"),
+  async ({ page, installed }) => {
+    const tools = await installTool("Marp", "package-lock.json", installPackages);
+    const { folder, own } = await project(installed, "Marp", "lockstep/");
+    write(join(folder, "deck.md"), `# Before\n\n---\n\n${own}\n\n---\n\n# After\n`);
+    const marp = join(tools, "node_modules/@marp-team/marp-cli/marp-cli.js");
+    await succeed(folder, process.execPath, marp, "--no-stdin", "--no-config-file", "--html", "deck.md");
+    write(join(folder, "../favicon.ico"), "");
+    await page.setViewportSize({ width: 1_280, height: 720 });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`${await serveFolder(join(folder, ".."))}project/deck.html`);
+    await expectClickerToStep(page, { x: 0, width: 1_280 });
+  },
+);
 
 /** Web fonts and the default icon are off, because the tests allow no outside requests. */
 const SLIDEV_HEAD = '---\ntheme: none\nfavicon: "data:,"\nfonts: { provider: none }\nwakeLock: false\n---';

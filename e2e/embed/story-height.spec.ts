@@ -10,7 +10,9 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 const TEXT = "The followers hear no heartbeat, so their timers run down, and the first to reach zero asks for votes.";
 
 for (const width of [640, 800])
-  test(`a user's story of the picture is at most 680 px high in a column of ${width} px`, async ({ page, hosts }) => {
+  test(`a user's story of the picture is at most 680 px high in a column of ${width} px`, {
+    tag: width === 640 ? [] : "@long",
+  }, async ({ page, hosts }) => {
     const story = {
       title: "Our outage",
       show: "stack",

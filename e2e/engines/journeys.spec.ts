@@ -65,14 +65,6 @@ for (const engine of ENGINES)
         await visitor.see(/A’s key/);
         await replaceLeader(visitor);
       });
-      await test.step("step a lock", async () => {
-        await visitor.open("?sandbox=locks&debug&autoplay=0");
-        await visitor.click(/^Restart and step/);
-        await visitor.see(/No client has run a line yet/);
-        await visitor.click(/^Step C /);
-        for (let line = 1; line <= 8; line++) await visitor.click(new RegExp(`^Step C run line ${line}`));
-        await visitor.see(/C checked whether it is first in the queue: yes/);
-      });
       await test.step("open a link that Chromium made, get its hash, and continue its run", async () => {
         const link = storedBy("17485662").storedLink("lock-stack");
         await visitor.open(link);

@@ -133,15 +133,19 @@ test(
   },
 );
 
-test("a run with thousands of writes leaves out its replay to stay small, and plays", async ({ page, installed }) => {
-  const writes = Array.from({ length: 4_000 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
-  const plot = { spec: cluster(1, { members: 5 }), startsAt: 0, steps: stepsOf(writes), endsAt: 242 };
-  writeFileSync(
-    join(installed.folder, "long.lockstep.json"),
-    runFileOf(recordingAt(ALL_SYSTEMS, plot, [], 242_000_000)),
-  );
-  const { url, html } = exported(installed, "long.lockstep.json");
-  expect(Buffer.byteLength(html)).toBeLessThanOrEqual(STANDALONE_BYTES_MAX);
-  await page.goto(`${url}#present&stop=99`);
-  await expect(page.locator("[data-stands]")).toContainText("v3999", { timeout: 45_000 });
-});
+test(
+  "a run with thousands of writes leaves out its replay to stay small, and plays",
+  variantOf("a story file plays offline"),
+  async ({ page, installed }) => {
+    const writes = Array.from({ length: 4_000 }, (_, i) => write(1_000 + 60 * i, `v${i}`, null));
+    const plot = { spec: cluster(1, { members: 5 }), startsAt: 0, steps: stepsOf(writes), endsAt: 242 };
+    writeFileSync(
+      join(installed.folder, "long.lockstep.json"),
+      runFileOf(recordingAt(ALL_SYSTEMS, plot, [], 242_000_000)),
+    );
+    const { url, html } = exported(installed, "long.lockstep.json");
+    expect(Buffer.byteLength(html)).toBeLessThanOrEqual(STANDALONE_BYTES_MAX);
+    await page.goto(`${url}#present&stop=99`);
+    await expect(page.locator("[data-stands]")).toContainText("v3999", { timeout: 45_000 });
+  },
+);

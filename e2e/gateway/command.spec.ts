@@ -42,7 +42,9 @@ for (const [receiver, sign] of [
   ["the process group", -1],
   ["Lockstep alone", 1],
 ] as const)
-  test(`a SIGINT to ${receiver} reaches the command once, and a second one keeps the run file`, async () => {
+  test(`a SIGINT to ${receiver} reaches the command once, and a second one keeps the run file`, {
+    tag: sign === -1 ? [] : "@long",
+  }, async () => {
     test.skip(process.platform === "win32", "Windows has no process groups");
     const script = `process.on("SIGINT", () => { console.log("SIGINT"); setTimeout(() => console.log("cleaned up"), 700) });
       console.log("ready"); setInterval(() => {}, 1000)`;

@@ -2,8 +2,10 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeFile } from "../../app/shared/link/run-file.ts";
+import { externalData } from "../../scripts/test/runners.ts";
 import { expect, type Installed, test } from "../installed.ts";
 import { installed as tool } from "./fixtures.ts";
 import { variantOf } from "../tiers.ts";
@@ -99,8 +101,11 @@ const LOCK = `import { request } from "node:http";
     if (fs.readFileSync("counter", "utf8") !== "2") throw new Error("an update is lost");
   };`;
 
-test("finds a pause between calls with a slow poller, and saves the whole output", ({ installed }) => {
-  const body = `${LOCK}
+test(
+  "finds a pause between calls with a slow poller, and saves the whole output",
+  variantOf("finds the example's bug"),
+  ({ installed }) => {
+    const body = `${LOCK}
     if (process.argv[2]) await withLock(1800, increment);
     else {
       fs.writeFileSync("counter", "0");
@@ -108,15 +113,16 @@ test("finds a pause between calls with a slow poller, and saves the whole output
       await Promise.all(["a", "b"].map(exit));
       check();
     }`;
-  const { status, results } = explore(installed, "--max-runs", "3", "--", ...program(installed, body));
-  const { fault, summary, errorLines, outputFile, repeated } = results.at(-1);
-  expect([status, fault, repeated]).toEqual([1, expect.stringMatching(/^\d+ms after/), { failed: 2, of: 2 }]);
-  expect(summary.join("\n")).toMatch(/was working.*lost job: its lease expired.*acquired job.*released job/s);
-  expect(errorLines).toContain("Error: an update is lost");
-  expect(readFileSync(outputFile, "utf8").match(/ok so far/g)).toHaveLength(30);
-});
+    const { status, results } = explore(installed, "--max-runs", "3", "--", ...program(installed, body));
+    const { fault, summary, errorLines, outputFile, repeated } = results.at(-1);
+    expect([status, fault, repeated]).toEqual([1, expect.stringMatching(/^\d+ms after/), { failed: 2, of: 2 }]);
+    expect(summary.join("\n")).toMatch(/was working.*lost job: its lease expired.*acquired job.*released job/s);
+    expect(errorLines).toContain("Error: an update is lost");
+    expect(readFileSync(outputFile, "utf8").match(/ok so far/g)).toHaveLength(30);
+  },
+);
 
-test("singles out one of two workers in one process", variantOf("finds a pause between calls"), ({ installed }) => {
+test("singles out one of two workers in one process", variantOf("finds the example's bug"), ({ installed }) => {
   const body = `${LOCK}
     fs.writeFileSync("counter", "0");
     await Promise.all([withLock(50, increment), withLock(50, increment)]);
@@ -152,16 +158,20 @@ test("fails if no two clients compete, in JSON and JUnit too", ({ installed }) =
   expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toMatch(/errors="1".*No two clients competed/s);
 });
 
-test("a partial search passes if the clients compete under a fault that it left out", ({ installed }) => {
-  // The clean run and the one fault's run have a single worker.
-  const body = `${LOCK}
+test(
+  "a partial search passes if the clients compete under a fault that it left out",
+  variantOf("fails if no two clients compete"),
+  ({ installed }) => {
+    // The clean run and the one fault's run have a single worker.
+    const body = `${LOCK}
     await Promise.all((run > 2 ? [1, 2] : [1]).map(() => withLock(50, () => sleep(100)))).catch(() => null);`;
-  const found = explore(installed, "--max-runs", "1", "--", ...program(installed, body));
-  expect([found.status, found.stderr]).toEqual([
-    0,
-    expect.stringContaining("competed only with a fault that was left"),
-  ]);
-});
+    const found = explore(installed, "--max-runs", "1", "--", ...program(installed, body));
+    expect([found.status, found.stderr]).toEqual([
+      0,
+      expect.stringContaining("competed only with a fault that was left"),
+    ]);
+  },
+);
 
 test("two shards plan each fault once between them", ({ installed }) => {
   const command = program(installed, 'await put("a").catch(() => null);');
@@ -238,19 +248,23 @@ test("Ctrl+C during a pause reports the results so far, and leaves no process", 
   await expect.poll(states).toEqual(["", "", "", ""]);
 });
 
-test("a hang is a failure, also at a key that is random in each run", ({ installed }) => {
-  const body = `const key = Array.from({ length: 12 }, () => "ghijklmnop"[Math.floor(Math.random() * 10)]).join("");
+test(
+  "a hang is a failure, also at a key that is random in each run",
+  variantOf("finds the example's bug"),
+  ({ installed }) => {
+    const body = `const key = Array.from({ length: 12 }, () => "ghijklmnop"[Math.floor(Math.random() * 10)]).join("");
     if (!(await put(key).catch(() => null))?.ok) setInterval(() => {}, 1000);`;
-  const { status, results } = explore(installed, "--timeout", "5s", "--", ...program(installed, body));
-  expect([status, results.at(-1)]).toMatchObject([
-    1,
-    { fault: "when app calls Put, drop the reply", commandExitCode: null },
-  ]);
-  const again = spawnSync("sh", ["-c", results.at(-1).reproduce.replace("--timeout 5s", "--timeout 1s")], {
-    cwd: installed.folder,
-  });
-  expect(again.status).toBe(124);
-});
+    const { status, results } = explore(installed, "--timeout", "5s", "--", ...program(installed, body));
+    expect([status, results.at(-1)]).toMatchObject([
+      1,
+      { fault: "when app calls Put, drop the reply", commandExitCode: null },
+    ]);
+    const again = spawnSync("sh", ["-c", results.at(-1).reproduce.replace("--timeout 5s", "--timeout 1s")], {
+      cwd: installed.folder,
+    });
+    expect(again.status).toBe(124);
+  },
+);
 
 test(
   "in a project with the package, the printed line uses npx and reproduces the failure",
@@ -299,3 +313,59 @@ for (const [name, status] of [
     ];
     expect(explore(installed, "--jobs", "2", "--", ...command)).toMatchObject({ status, error: null });
   });
+
+const pip = (packages: string): string => `python3 -m venv env && env/bin/pip install --quiet ${packages}`;
+const ETCD3 = "npm init --yes && npm install etcd3@1.1.2";
+
+// docs/internals/testing.md describes the optional folder with these tests of third-party etcd libraries.
+for (const [folder, install, command, runsMax, cause] of [
+  ["python", pip("etcd3gw==2.8.0"), "env/bin/python file_counter.py", 10, /was working.*lease expired.*acquired/s],
+  [
+    "python",
+    pip("pytest 'tooz[etcd3gw]==9.2.0'"),
+    "env/bin/pytest -q test_tooz.py -k short",
+    10,
+    /was working.*lease expired/s,
+  ],
+  [
+    "python",
+    pip("pytest aetcd==1.0.0"),
+    "env/bin/pytest -q test_aetcd.py -k default",
+    10,
+    /had not acquired.*never released/s,
+  ],
+  [
+    "node",
+    ETCD3,
+    "node --test election.test.js",
+    10,
+    /again, which changed nothing.*deadlock.*(?:for itself|ahead of the others)/s,
+  ],
+  ["node", ETCD3, "env BUG=1 node --test cache.test.js", 10, /missed the put of \/cfg\/a/],
+  ["go", "go test -c -o lock.test .", "./lock.test -test.run MutexUnfenced", 30, /changed \/counter after/],
+] as const)
+  test(
+    `finds the bug in ${command}, and tells its cause`,
+    variantOf("finds the example's bug"),
+    async ({ installed }) => {
+      const source = externalData(join("../library-tests", folder));
+      test.skip(source === null, "the optional library tests are not here");
+      await cp(source ?? "", installed.folder, { recursive: true });
+      const { status, stderr } = spawnSync("sh", ["-c", `chmod -R u+w . && ${install}`], {
+        cwd: installed.folder,
+        encoding: "utf8",
+      });
+      test.skip(status !== 0, `its packages cannot be installed: ${stderr}`);
+      const { stdout } = installed.lockstep(
+        "explore",
+        "--json",
+        "--max-runs",
+        String(runsMax),
+        "--",
+        ...command.split(" "),
+      );
+      const { exitCode, runs, results } = JSON.parse(stdout);
+      expect([exitCode, runs <= runsMax]).toEqual([1, true]);
+      expect(results.at(-1).summary.join("\n")).toMatch(cause);
+    },
+  );

@@ -13,7 +13,9 @@ test("an open menu stays inside a window that becomes narrow", async ({ page }) 
 });
 
 for (const width of [360, 530, 600, 683])
-  test(`a member's panel stays inside a window of ${width} px`, async ({ page }) => {
+  test(`a member's panel stays inside a window of ${width} px`, { tag: width === 360 ? [] : "@long" }, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height: 700 });
     await page.goto(`/#${await linkAfter("run; at 2")}`);
     await member(page, "n3").click({ button: "right" });

@@ -28,15 +28,17 @@ const PLACES = {
 const CASES: readonly (readonly [StateName, keyof typeof PLACES, number, number, "en" | "zh-CN", FontName])[] = [
   ["believers", "page", 1440, 800, "en", "Inter"],
   ["handover", "page", 360, 740, "en", "Inter"],
-  ["txn-lost", "page", 1366, 650, "zh-CN", "Inter"],
-  ["typed-lease", "page", 1280, 720, "en", "Inter"],
   ["election", "slide", 1920, 1080, "zh-CN", "DejaVu Sans"],
   ["handover", "embed", 688, 600, "en", "DejaVu Sans"],
+  ["txn-lost", "page", 1366, 650, "zh-CN", "Inter"],
+  ["typed-lease", "page", 1280, 720, "en", "Inter"],
   ["stuck", "page", 1024, 650, "en", "DejaVu Sans"],
   ["nine", "page", 1366, 650, "en", "DejaVu Sans"],
   ["txn", "page", 360, 740, "zh-CN", "DejaVu Sans"],
   ["one-way", "embed", 640, 600, "zh-CN", "DejaVu Sans"],
 ];
+/** The first cases have each place, language and font. `fit/` checks every state without a browser. */
+const CASES_IN_CI = 4;
 
 /** Hinting and rounding move a text by up to this many pixels. */
 const SLACK = 3;
@@ -67,14 +69,16 @@ function readPicture(page: Page) {
   });
 }
 
-for (const [name, where, width, height, lang, font] of CASES)
+for (const [i, [name, where, width, height, lang, font]] of CASES.entries())
   test.describe(() => {
     test.use({
       viewport: { width, height },
       colorScheme: lang === "en" ? "light" : "dark",
       hasInter: font === "Inter",
     });
-    test(`${name} on a ${width} px ${where}, in ${lang} and ${font}`, async ({ page }) => {
+    test(`${name} on a ${width} px ${where}, in ${lang} and ${font}`, { tag: i < CASES_IN_CI ? [] : "@long" }, async ({
+      page,
+    }) => {
       const place = PLACES[where];
       await page.goto(`${place.url}lang=${lang}#${await linkTo(name)}`);
       await expect(page.locator("[data-band]").first()).toBeAttached({ timeout: 45_000 });

@@ -1,6 +1,7 @@
 /** The whole stack can be seen at once in an article, on a phone and on a slide: during an election, and while stepping. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "../harness.ts";
+import { variantOf } from "../tiers.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 import { expectSeen, smallestType } from "./seen.ts";
 
@@ -60,21 +61,25 @@ for (const [i, place] of PLACES.entries())
       });
     });
 
-test("more members get lower lanes, five clients keep their cards, and a small window scrolls", async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 700 });
-  await page.goto("/?story=lock-queue&stack&speed=1");
-  for (const servers of [5, 9]) {
-    await page.locator("[data-drawer=settings]").dispatchEvent("click");
-    await page.getByRole("slider", { name: "Servers" }).fill(String(servers));
-    await page.getByRole("slider", { name: "Clients" }).fill("5");
-    await button(page, /^Start this lab$/).click();
-    await page.locator("[data-drawer=settings]").dispatchEvent("click");
-    await expect(page.locator("[data-member]")).toHaveCount(servers);
-    await expect(page.locator("[data-panel=lock] [role=group]")).toHaveCount(5);
-    await expectSeen(page.locator(PARTS), `${servers} members`);
-  }
-  await page.setViewportSize({ width: 640, height: 560 });
-  await expectSeen(page.locator("[data-fault]"), "the bar of a small window");
-  await page.locator("[data-member=n9]").scrollIntoViewIfNeeded();
-  await expectSeen(page.locator("[data-member=n9], [data-fault]"), "a small window");
-});
+test(
+  "more members get lower lanes, five clients keep their cards, and a small window scrolls",
+  variantOf("the site shows every layer"),
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 700 });
+    await page.goto("/?story=lock-queue&stack&speed=1");
+    for (const servers of [5, 9]) {
+      await page.locator("[data-drawer=settings]").dispatchEvent("click");
+      await page.getByRole("slider", { name: "Servers" }).fill(String(servers));
+      await page.getByRole("slider", { name: "Clients" }).fill("5");
+      await button(page, /^Start this lab$/).click();
+      await page.locator("[data-drawer=settings]").dispatchEvent("click");
+      await expect(page.locator("[data-member]")).toHaveCount(servers);
+      await expect(page.locator("[data-panel=lock] [role=group]")).toHaveCount(5);
+      await expectSeen(page.locator(PARTS), `${servers} members`);
+    }
+    await page.setViewportSize({ width: 640, height: 560 });
+    await expectSeen(page.locator("[data-fault]"), "the bar of a small window");
+    await page.locator("[data-member=n9]").scrollIntoViewIfNeeded();
+    await expectSeen(page.locator("[data-member=n9], [data-fault]"), "a small window");
+  },
+);

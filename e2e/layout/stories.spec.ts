@@ -3,11 +3,12 @@
  * costs more than these checks, so one visit covers every size, both languages and accessibility.
  */
 import { AxeBuilder } from "@axe-core/playwright";
-import type { Page } from "@playwright/test";
+import type { Page, ViewportSize } from "@playwright/test";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
-import type { StoryScript } from "../../engine/story/story.ts";
+import type { ScriptedStory, StoryScript } from "../../engine/story/story.ts";
 import { expect, test } from "../harness.ts";
 import { nextButton, openScenes, sceneOf } from "../lesson.ts";
+import { variantOf } from "../tiers.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -16,26 +17,37 @@ const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844 };
 const ENGLISH_SIZES = [LAPTOP, { width: 1920, height: 1080 }, { width: 768, height: 1024 }, PHONE];
 
-for (const { id, script } of NARRATED_STORIES)
-  test(`${id}: clean layout in every scene, and no axe violations`, {
-    tag: id === "pause-open-write" ? [] : "@long",
-  }, async ({ page }) => {
-    test.slow();
-    await page.setViewportSize(LAPTOP);
-    await page.goto(`/?story=${id}`);
-    await visitScenes(page, script, async (frame) => {
-      if (frame === "poster") await expectAccessible(page, 1280, "light");
-      await atEachSize(page, ENGLISH_SIZES, () => expectFit(page, `${id} ${frame}`));
-      await switchLanguage(page, "zh-CN");
-      await atEachSize(page, [PHONE, LAPTOP], () => expectFit(page, `${id} ${frame} zh-CN`));
-      if (frame === "poster") await expectAccessible(page, 320, "dark");
-      await switchLanguage(page, "en");
-    });
-    await openScenes(page);
-    await expectAccessible(page, 1280, "light");
-    // On a wider screen the drawer is meant to cover the stage.
-    await atEachSize(page, [PHONE], () => expectCleanLayout(page, `${id} drawer`));
+test.slow();
+
+test("the first story has a clean layout in every scene, and no axe violations", ({ page }) =>
+  expectCleanScenes(page, NARRATED_STORIES[0]!, [LAPTOP], [PHONE]));
+
+for (const story of NARRATED_STORIES)
+  test(`${story.id}: clean layout at every size`, variantOf("the first story has a clean layout"), ({ page }) =>
+    expectCleanScenes(page, story, ENGLISH_SIZES, [PHONE, LAPTOP]),
+  );
+
+async function expectCleanScenes(
+  page: Page,
+  { id, script }: ScriptedStory,
+  english: ViewportSize[],
+  chinese: ViewportSize[],
+) {
+  await page.setViewportSize(LAPTOP);
+  await page.goto(`/?story=${id}`);
+  await visitScenes(page, script, async (frame) => {
+    if (frame === "poster") await expectAccessible(page, 1280, "light");
+    await atEachSize(page, english, () => expectFit(page, `${id} ${frame}`));
+    await switchLanguage(page, "zh-CN");
+    await atEachSize(page, chinese, () => expectFit(page, `${id} ${frame} zh-CN`));
+    if (frame === "poster") await expectAccessible(page, 320, "dark");
+    await switchLanguage(page, "en");
   });
+  await openScenes(page);
+  await expectAccessible(page, 1280, "light");
+  // On a wider screen the drawer is meant to cover the stage.
+  await atEachSize(page, [PHONE], () => expectCleanLayout(page, `${id} drawer`));
+}
 
 async function expectFit(page: Page, moment: string): Promise<void> {
   await expectCleanLayout(page, moment);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { expect, test } from "../harness.ts";
 import { nextButton, sceneOf } from "../lesson.ts";
+import { variantOf } from "../tiers.ts";
 import { arrive, runOf, unpack } from "./page-facts.mjs";
 
 const linkNamed = (name: string): string =>
@@ -41,7 +42,9 @@ for (const [name, lines] of [
   ["watch-own-fault", BEFORE_THE_HEAL],
   ["watch-take-over", BEFORE_THE_HEAL],
 ] as const)
-  test(`${name} opens with its hash, its terminal and its lines`, async ({ page }) => {
+  test(`${name} opens with its hash, its terminal and its lines`, { tag: name === "watch" ? [] : "@long" }, async ({
+    page,
+  }) => {
     const link = linkNamed(name);
     const { at, hash, commands } = unpack(link)!;
     await page.goto(`/${link}`);
@@ -50,7 +53,7 @@ for (const [name, lines] of [
     expect(await runOf(page)).toMatchObject({ at, hash, commands: commands.length });
   });
 
-test("watch-take-over plays on with its own commands", async ({ page }) => {
+test("watch-take-over plays on with its own commands", variantOf("watch opens with its hash"), async ({ page }) => {
   const link = linkNamed("watch-take-over");
   await page.goto(`/${link}`);
   await arrive(page, unpack(link)!.at);

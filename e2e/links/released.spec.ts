@@ -3,17 +3,8 @@ import { expect, test } from "../harness.ts";
 import { CORPUS, HAS_V7, NO_V7 } from "./corpus.ts";
 import { arrive, consoleOf, keysOf, lookOf, runOf, stageOf, unpack } from "./page-facts.mjs";
 
-/** `stored-runs.test.ts` replays or redirects every link, so CI's browser opens one for each engine and view. */
-const IN_CI = new Set([
-  "raft-crashes",
-  "etcd-console",
-  "lock-etcd-pause",
-  "embed-raft",
-  "e8-raft-own",
-  "e8-etcd-console",
-  "e8-lock-etcd-fair-by-hand",
-  "e8-embed-own",
-]);
+/** `stored-runs.test.ts` replays or redirects every link, so CI's browser opens one for each engine, and one embed. */
+const IN_CI = new Set(["raft-crashes", "embed-raft", "e8-etcd-console"]);
 
 for (const { name, address, locale, shown } of CORPUS)
   test.describe(name, () => {

@@ -44,6 +44,7 @@ import { runPlot } from "../../engine/story/run-plot.ts";
 import { EtcdOracle } from "../../engine/systems/etcd/oracle.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
+import { sampleOf } from "../../scripts/test/sample.ts";
 import { brokenTextsIn } from "./broken-values.ts";
 import { Explorer } from "./explore.ts";
 import { type Snapshot, snapshotsOf } from "./oracle.ts";
@@ -204,10 +205,9 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
   return found;
 }
 
-/** Cases come in families that differ in one setting, so the full tier takes every third, and the long tier all. */
-const CHECKED = ALL_STORIES.filter(
-  ({ script }, i) => script !== undefined || i % 3 === 0 || process.env["NARRATION"] === "all",
-);
+/** Cases come in families that differ in one setting. */
+const CASES = ALL_STORIES.filter(({ script }) => script === undefined);
+const CHECKED = [...NARRATED_STORIES, ...sampleOf(CASES, 6)];
 
 it.each(CHECKED)("every view gives the same account of $id", async (story) => {
   expect(await disagreementsIn(story)).toEqual([]);

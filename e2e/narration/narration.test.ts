@@ -10,10 +10,10 @@ import { type Command, present, type ProcessId } from "../../engine/index.ts";
 import { CARDS_MAX, cutOff, type ScriptedStory, type StoryScene } from "../../engine/replay.ts";
 import { pick } from "../../engine/sim/commands/random-fault.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
+import { IS_LONG_TIER } from "../../scripts/test/sample.ts";
 import { problemsOf } from "./check.ts";
 import { Explorer } from "./explore.ts";
 
-const IS_FULL = process.env["NARRATION"] === "all";
 const PAIRS = 2;
 /** One in so many scenes is in the sample. */
 const SAMPLE = 24;
@@ -24,7 +24,7 @@ const SCENES = NARRATED_STORIES.flatMap((story) =>
 /** One run of fifty clients takes as long as the rest of the sample. */
 const isCheap = ({ spec }: ScriptedStory): boolean => (spec.config.lab?.clients.length ?? 0) <= CARDS_MAX;
 const chosen = SCENES.filter(
-  ({ story, index }) => IS_FULL || (isCheap(story) && rngFor(index, `sample ${story.id}`).below(SAMPLE) === 0),
+  ({ story, index }) => IS_LONG_TIER || (isCheap(story) && rngFor(index, `sample ${story.id}`).below(SAMPLE) === 0),
 );
 
 const explorers = new Map<ScriptedStory, Explorer>();

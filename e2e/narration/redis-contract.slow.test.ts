@@ -6,6 +6,7 @@ import { rngFor } from "../../engine/base/rng.ts";
 import { MS, type ProcessId, SECOND } from "../../engine/index.ts";
 import { declarationOf } from "../../engine/labs/catalog.ts";
 import { labRunConfig, withProgram } from "../../engine/lock-labs.ts";
+import { sampleOf } from "../../scripts/test/sample.ts";
 import { REDIS } from "./stack/redis/contract.ts";
 import type { Shown } from "./stack/shown.ts";
 import { missedWrongNames, QUEUE, seedsOf, Watched } from "./stack/testing.ts";
@@ -37,14 +38,17 @@ async function started({ program, servers, durable, replicas = 0, limit, after =
   return watched;
 }
 
-it.each(LABS.flatMap((lab) => SEEDS.map((seed) => [lab, seed] as const)))("%j, seed %d", async (lab, seed) => {
-  const watched = await started(lab, seed);
-  await watched.watch(SECOND);
-  await watched.suffer(rngFor(seed, JSON.stringify(lab)));
-  await watched.watch(3 * SECOND);
-  expect(watched.failures(20)).toBe("");
-  for (const { played, rebuilt } of watched.afterSeeking()) expect(rebuilt).toEqual(played);
-});
+it.each(sampleOf(LABS, 2).flatMap((lab) => SEEDS.map((seed) => [lab, seed] as const)))(
+  "%j, seed %d",
+  async (lab, seed) => {
+    const watched = await started(lab, seed);
+    await watched.watch(SECOND);
+    await watched.suffer(rngFor(seed, JSON.stringify(lab)));
+    await watched.watch(3 * SECOND);
+    expect(watched.failures(20)).toBe("");
+    for (const { played, rebuilt } of watched.afterSeeking()) expect(rebuilt).toEqual(played);
+  },
+);
 
 it("the contract catches every wrong name in the steps of a handover with WAIT, an expiry and a failover", async () => {
   const watched = await started({ program: "redis-token-published", servers: 3, replicas: 1, after: 40 * SECOND });

@@ -11,13 +11,14 @@ import { DECLARED, labRunConfig, usualProgramOf, withClients, withProgram } from
 import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
 import { recordedPlot } from "../../engine/story/annotation.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
+import { IS_LONG_TIER } from "../../scripts/test/sample.ts";
 import { ETCD } from "./stack/etcd/contract.ts";
 import { pick } from "./stack/faults.ts";
 import { missedWrongNames, QUEUE, seedsOf, TERMINALS, Watched } from "./stack/testing.ts";
 
 const ON_ETCD = DECLARED.filter(({ lock }) => ["etcd", "kubernetes"].includes(lock.system));
 /** The full tier takes the last program of each lock, and the long tier all. */
-const CHECKED = ON_ETCD.filter(({ lock }, i) => lock !== ON_ETCD[i + 1]?.lock || process.env["NARRATION"] === "all");
+const CHECKED = ON_ETCD.filter(({ lock }, i) => lock !== ON_ETCD[i + 1]?.lock || IS_LONG_TIER);
 const SEEDS = seedsOf(1);
 const A = "c1" as ProcessId;
 const N1 = "n1" as ProcessId;

@@ -5,6 +5,7 @@ import { rngFor } from "../../engine/base/rng.ts";
 import { SECOND } from "../../engine/index.ts";
 import { declarationOf } from "../../engine/labs/catalog.ts";
 import { labRunConfig, withProgram } from "../../engine/lock-labs.ts";
+import { sampleOf } from "../../scripts/test/sample.ts";
 import type { Shown } from "./stack/shown.ts";
 import { missedWrongNames, QUEUE, seedsOf, Watched } from "./stack/testing.ts";
 import { ZOOKEEPER } from "./stack/zookeeper/contract.ts";
@@ -21,7 +22,7 @@ async function started(variant: string, seed = 1) {
   return watched;
 }
 
-it.each(VARIANTS.flatMap((variant) => SEEDS.map((seed) => [variant, seed] as const)))(
+it.each(sampleOf(VARIANTS, 2).flatMap((variant) => SEEDS.map((seed) => [variant, seed] as const)))(
   "%s, seed %d",
   async (variant, seed) => {
     const watched = await started(variant, seed);

@@ -1,7 +1,9 @@
-/** The editor and the card show the diagnosis of `lockstep check`. */
+/** The editor and the card show the diagnosis of `lockstep check`, for each client library. */
 import { AxeBuilder } from "@axe-core/playwright";
-import { shape } from "../../engine/harness/own-locks/samples.ts";
+import { sample, shape } from "../../engine/harness/own-locks/samples.ts";
+import { shareLink } from "../cluster.ts";
 import { expect, test } from "../harness.ts";
+import { variantOf } from "../tiers.ts";
 import { editor, openEditor, press, replaceText, SEARCH, verdicts } from "./editor.ts";
 
 test("a sound lock has only limits, and a mistake has its line and remedy in both languages", async ({ page }) => {
@@ -19,3 +21,42 @@ test("a sound lock has only limits, and a mistake has its line and remedy in bot
   await page.getByText("中文").click();
   await expect(mistake).toContainText(/删掉别人的锁.*第 13 行/);
 });
+
+test(
+  "node-redis locks get their diagnoses, and a link keeps the version of redlock",
+  variantOf("a sound lock has only limits"),
+  async ({ page }) => {
+    test.slow();
+    await openEditor(page, "node-redis");
+    await expect(verdicts(page)).toContainText("No mistake found, 3 limits", SEARCH);
+    await replaceText(page, sample("node-redis.ts"));
+    await expect(editor(page)).toContainText(/redis.del\("job"\);The release can delete/, SEARCH);
+
+    const version = page.getByLabel("Version of redlock");
+    await expect(version).toBeHidden();
+    const unmarked = sample("redlock4.ts").replace("// lockstep: redlock 4", "");
+    await replaceText(page, unmarked.replace("Redis()", 'Redis({ password: "example" })'));
+    await expect(version).toHaveValue("5");
+    await version.selectOption("4");
+    await expect(page.getByText(/redlock 4\.2\.0 ·.* simulated transport/)).toBeVisible(SEARCH);
+
+    const link = await shareLink(page);
+    await page.goto("about:blank");
+    await page.goto(link);
+    await expect(version).toHaveValue("4", SEARCH);
+    await expect(editor(page)).toContainText('password: "masked-1"');
+  },
+);
+
+test(
+  "a sound advisory lock has only limits, and one taken with pool.query() has a mistake",
+  variantOf("a sound lock has only limits"),
+  async ({ page }) => {
+    test.slow();
+    await openEditor(page, "pg");
+    await verdicts(page).getByText("No mistake found").click(SEARCH);
+    await expect(page.getByText("keeps the lock until the server closes its connection")).toBeVisible();
+    await replaceText(page, sample("pg-pool.ts"));
+    await expect(editor(page)).toContainText(/sleep\(500\);The lock’s connection closes.*Fix: Keep one client/, SEARCH);
+  },
+);

@@ -40,6 +40,8 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(editor(page)).toContainText("counter.read();A request lacks its fencing token", SEARCH);
   expect(new Set(loaded)).toEqual(new Set(["code-sandbox", "guest-core", "guest-library-etcd3"]));
   await expect(verdicts(page)).toContainText(/Counter stays right. Violated/);
+  await expectCleanLayout(page, "the editor");
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 
   await press(page, "Watch");
   await expect(counter(page)).toContainText("should be 2", SEARCH);
@@ -49,13 +51,17 @@ test("the runtime loads only with the editor, which marks the line that breaks a
   await expect(page.getByRole("rowheader", { name: "17 await counter.write(n + 1, token);" })).toBeVisible();
 });
 
-test("the editor returns to the case from which it was opened", async ({ page }) => {
-  await page.goto("/?sandbox&story=pg-table-lost-commit");
-  await press(page, "Write your own lock");
-  await expect(editor(page)).toBeVisible(SEARCH);
-  await press(page, "Back to the sandbox");
-  await expect(page.getByRole("button", { name: /^Lock PostgreSQL/ })).toBeVisible();
-});
+test(
+  "the editor returns to the case from which it was opened",
+  variantOf("the editor has a loading state"),
+  async ({ page }) => {
+    await page.goto("/?sandbox&story=pg-table-lost-commit");
+    await press(page, "Write your own lock");
+    await expect(editor(page)).toBeVisible(SEARCH);
+    await press(page, "Back to the sandbox");
+    await expect(page.getByRole("button", { name: /^Lock PostgreSQL/ })).toBeVisible();
+  },
+);
 
 test("clients step line by line, and stop at a breakpoint on a line without a request", async ({ page }) => {
   await openEditor(page, "redis-buggy", REDIS.replace("await work();", "const next = n + 1;\nawait work();"));
@@ -168,13 +174,15 @@ for (const [width, height, colorScheme] of [
   [1024, 650, "dark"],
   [360, 650, "light"],
 ] as const)
-  test(`the editor is clean and accessible at ${width}x${height}`, { tag: width === 1366 ? [] : "@long" }, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ colorScheme });
-    await openEditor(page, "redis-buggy");
-    await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
-    await expectCleanLayout(page, "the editor");
-    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
-  });
+  test(
+    `the editor is clean and accessible at ${width}x${height}`,
+    variantOf("the runtime loads only with the editor"),
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await page.emulateMedia({ colorScheme });
+      await openEditor(page, "redis-buggy");
+      await expect(verdicts(page)).toHaveAttribute("data-status", "done", SEARCH);
+      await expectCleanLayout(page, "the editor");
+      expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+    },
+  );

@@ -1,5 +1,6 @@
 /** Measures the judge on edits of sound locks. The full tier runs a seeded part of them, and the long tier all. */
 import { expect, it } from "vitest";
+import { IS_LONG_TIER } from "../../scripts/test/sample.ts";
 import { rngFor } from "../base/rng.ts";
 import { VARIANTS } from "../harness/own-locks/variants.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
@@ -13,7 +14,7 @@ const MISSED = ["redis-fixed: the release resets the tokens"];
 
 function chosen(isBroken: boolean, count: number) {
   const left = VARIANTS.filter((variant) => variant.isBroken === isBroken);
-  if (process.env["SEARCH_CASES"] === "all") return left;
+  if (IS_LONG_TIER) return left;
   return Array.from({ length: count }, () => left.splice(rng.below(left.length), 1)).flat();
 }
 
@@ -24,12 +25,12 @@ function diagnose(text: string) {
   return { mistakes: mistakes.map(({ kind, line }) => `${kind} ${line}`), isComplete };
 }
 
-for (const { name, text } of chosen(true, 12))
+for (const { name, text } of chosen(true, 6))
   it(`${name} is ${MISSED.includes(name) ? "missed" : "caught"}`, { timeout: 600_000 }, () =>
     expect(diagnose(text).mistakes.length > 0).toBe(!MISSED.includes(name)),
   );
 
-for (const { name, text } of chosen(false, 3))
+for (const { name, text } of chosen(false, 1))
   it(`${name} raises no alarm`, { timeout: 600_000 }, () =>
     expect(diagnose(text)).toEqual({ mistakes: [], isComplete: true }),
   );

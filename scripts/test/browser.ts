@@ -21,14 +21,14 @@ const buildEverything = () =>
 const QUICK_SITE = join(ROOT, ".tmp/quick-site");
 
 let quick: Promise<unknown> | undefined;
-/** The stories whose posters the journeys open. */
-const QUICK_STORIES = ["figure-8", "pause-open-write"];
+/** The lessons that the journeys open. */
+const QUICK_STORIES = ["pause-open-write"];
 /** The viewports in which the journeys open a live page. In another one, the request for a still fails the test. */
 const QUICK_WINDOWS = [
   { width: 1_280, height: 800 },
   { width: 1_366, height: 700 },
 ];
-const QUICK_TARGETS = ["app", "stills", "replays", "engines", "lessons", "sdk", "player"];
+const QUICK_TARGETS = ["app", "stills", "replays", "engines", "lessons"];
 /** The quick tier builds only what its journeys open, so its site stays out of `dist/`. */
 const buildQuickSite = () =>
   (quick ??= quietBuilder({ stories: QUICK_STORIES, windows: QUICK_WINDOWS }).then((builder) =>

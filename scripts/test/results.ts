@@ -12,7 +12,7 @@ export interface Result {
   readonly times: [file: string, ms: number][];
 }
 
-const SLOWEST_SHOWN = 5;
+const SLOWEST_SHOWN = 15;
 
 export function result(counts: Partial<Result> = {}): Result {
   return { passed: 0, failed: 0, skipped: [], flaky: [], times: [], ...counts };

@@ -58,10 +58,9 @@ it("npm test fails if everything that it selects is skipped", async () => {
 });
 
 it.each([
-  ["world", ["unit tests", "tooling", "slow unit tests"]],
+  ["unit", ["unit tests", "slow unit tests"]],
   ["mutants", ["mutants"]],
-  ["campaign: etcd", ["fuzz: etcd", "fuzz: etcd"]],
-  ["end-to-end", ["browser journeys", "end-to-end tests"]],
+  ["fuzz: etcd", ["fuzz: etcd", "fuzz: etcd"]],
   ["kubernetes", ["live: kubernetes"]],
   ["paxos", []],
 ])("npm test %s selects %j", (word, names) => {

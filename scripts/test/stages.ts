@@ -39,45 +39,43 @@ const hasHelpText = (file: string) => /\\n(?:USAGE|Usage):\\n/.test(readText(fil
 const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-cards"];
 const OWN_LOCKS = ["engine/guest/samples", "engine/guest/variants"];
 const NARRATION = "e2e/narration/narration";
-/** The full tier has a sample of each among its slow unit tests. */
-const CONTRACTS = ["contract", "stack-contract", "redis-contract", "zookeeper-contract"].map(
-  (name) => `e2e/narration/${name}`,
-);
 /** Another stage has the second core, and a third process would slow both. */
 const oneWorker = (...args: string[]): Runner => vitest("--maxWorkers=1", ...args);
+/** Runs the tests on all the inputs of which the full tier takes a sample. */
+const unsampled = (...args: string[]): Runner => vitestWith({ LONG_TIER: "1" }, ...args);
 const transcripts = externalData("etcd-raft");
 
 export const STAGES: readonly Stage[] = [
   // The build comes first, because the unit tests reuse its replays.
   { name: "site for the journeys", quick: quickSite },
-  { name: "mutants", full: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
+  { name: "mutants", long: cli("mutants", ...(transcripts === null ? [] : ["--transcripts", transcripts])) },
   { name: "build and size budgets", full: sizeBudgets },
   { name: "transcripts of go.etcd.io/raft", quick: external("raft", "etcd-raft") },
   { name: "more programs of etcd 3.7.4", full: external("etcd", "etcd-kv-3.7", notIn("etcd/3.7.4")) },
   { name: "more programs of etcd 3.4.23", full: external("etcd", "etcd-kv", notIn("etcd/3.4.23")) },
   { name: "sessions of etcdctl 3.7.4", full: external("etcdctl", "etcdctl-3.7/sessions") },
   { name: "help texts of etcdctl 3.4.23", full: external("etcdctl", "etcdctl/sessions", hasHelpText) },
-  live("raft", { full: 100, long: 5_000 }),
+  live("raft", 5_000),
   // Releases are pinned, because whichever one is installed may rightly answer differently.
-  { ...live("etcd", { full: 11, long: 220 }, "--topics", "all", "--release", "3.7.4"), install: buildEtcd },
+  live("etcd", 220, "--topics", "all", "--release", "3.7.4"),
   { name: "live: etcd 3.4.23", alone: true, long: liveOldEtcd },
-  live("etcd-faults", { long: 1 }, "--release", "3.7.4"),
-  live("etcdctl", { full: 3, long: 50 }, "--release", "3.7.4"),
-  live("redis", { full: 10, long: 300 }, "--release", "8.8.0"),
-  live("zookeeper", { full: 5, long: 300 }, "--release", "3.9.6"),
-  live("redisson", { long: 100 }, "--release", "4.8.0"),
-  live("kubernetes", { long: 300 }, "--release", "1.34.3"),
-  live("postgres", { long: 300 }),
+  live("etcd-faults", 1, "--release", "3.7.4"),
+  live("etcdctl", 50, "--release", "3.7.4"),
+  live("redis", 300, "--release", "8.8.0"),
+  live("zookeeper", 300, "--release", "3.9.6"),
+  live("redisson", 100, "--release", "4.8.0"),
+  live("kubernetes", 300, "--release", "1.34.3"),
+  live("postgres", 300),
   { name: "live: listings on postgres", alone: true, long: cli("conformance", "postgres", "--live", "listings") },
-  fuzzing("raft", { quick: 8, full: 60, long: 10_000 }),
-  fuzzing("etcd", { quick: 3, full: 15, long: 1_000 }, "--system", "etcd"),
-  fuzzing("lock labs", { quick: 4, full: 12, long: 1_000 }, "--labs"),
+  fuzzing("raft", { quick: 2, full: 60, long: 10_000 }),
+  fuzzing("etcd", { quick: 1, full: 15, long: 1_000 }, "--system", "etcd"),
+  fuzzing("lock labs", { quick: 1, full: 12, long: 1_000 }, "--labs"),
   { name: "unit tests", quick: vitest("--project=shared") },
-  { name: "fault search", full: oneWorker(...SEARCHES), long: vitestWith({ SEARCH_CASES: "all" }, ...SEARCHES) },
-  { name: "own locks", full: oneWorker(...OWN_LOCKS), long: vitestWith({ SEARCH_CASES: "all" }, ...OWN_LOCKS) },
+  { name: "fault search", full: oneWorker(...SEARCHES), long: unsampled(...SEARCHES) },
+  { name: "own locks", full: oneWorker(...OWN_LOCKS), long: unsampled(...OWN_LOCKS) },
   { name: "live: ioredis", alone: true, long: vitest("engine/guest/real-ioredis") },
   { name: "live: pg", alone: true, long: vitest("engine/guest/real-pg") },
-  { name: "narration", full: vitest(NARRATION), long: vitestWith({ NARRATION: "all" }, NARRATION, ...CONTRACTS) },
+  { name: "narration", full: vitest(NARRATION), long: unsampled(NARRATION) },
   { name: "parser work", long: vitestWith({ WORK_RUNS: "2000" }, "scripts/check/work") },
   { name: "tooling", full: oneWorker("--project=tooling") },
   { name: "workflows", full: actionlint },
@@ -85,10 +83,10 @@ export const STAGES: readonly Stage[] = [
   { name: "tiers of the browser tests", full: browserTiers },
   { name: "listings", full: script("scripts/listings.ts") },
   // This stage keeps every core busy by itself, so it starts when the others are about to end.
-  { name: "slow unit tests", full: vitest("--project=slow") },
-  { name: "listings with planted mistakes", alone: true, full: script("scripts/listings.ts", "--planted") },
+  { name: "slow unit tests", full: vitest("--project=slow"), long: unsampled("--project=slow") },
+  { name: "listings with planted mistakes", alone: true, long: script("scripts/listings.ts", "--planted") },
   { name: "browser journeys", alone: true, install: ensureTestChromium, quick: journeys },
-  { name: "end-to-end tests", alone: true, install: allBrowsers, full: endToEnd("full"), long: endToEnd("long") },
+  { name: "end-to-end tests", alone: true, install: installClients, full: endToEnd("full"), long: endToEnd("long") },
 ];
 
 /** A word selects from the quick and full tiers, or from the long tier if only that has a match. */
@@ -104,20 +102,16 @@ export function selectStages(tier: Tier, words: readonly string[]): (Stage & { r
 }
 
 /** Compares random programs with the real server. */
-function live(suite: string, { full, long }: { full?: number; long: number }, ...flags: string[]): Stage {
-  const compare = (count: number) => liveFuzz(suite, count, ...flags);
-  return {
-    name: `live: ${suite}`,
-    alone: true,
-    long: compare(long),
-    ...(full !== undefined && { full: compare(full) }),
-  };
+function live(suite: string, programs: number, ...flags: string[]): Stage {
+  return { name: `live: ${suite}`, alone: true, long: liveFuzz(suite, programs, ...flags) };
 }
 
-/** The first comparison builds the server. Its result does not count, because it does not run alone. */
-function buildEtcd() {
-  const args = ["conformance", "etcd", "--live", "1", "--release", "3.7.4"];
-  return runSource("engine/harness/main.ts", args, { output: "keep" });
+/** Some of these tests run a real etcdctl, whose build would starve the browser beside them. */
+async function installClients(): Promise<void> {
+  await allBrowsers();
+  await runSource("engine/harness/main.ts", ["conformance", "etcd", "--live", "1", "--release", "3.7.4"], {
+    output: "keep",
+  });
 }
 
 async function liveOldEtcd(context: Context) {

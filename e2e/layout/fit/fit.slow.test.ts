@@ -15,6 +15,7 @@ import { PICTURE_MESSAGES } from "../../../app/views/stage/stack/picture/message
 import { place, words } from "../../../app/views/stage/stack/picture/pieces.ts";
 import { ScriptedRun } from "../../../app/views/stage/stack/testing.ts";
 import { MS } from "../../../engine/index.ts";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import { FIGURE_7, type StateName, STATES } from "../states.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
@@ -99,41 +100,40 @@ const RAFT_STATES = {
   "raft-nine": "run raft members=9; at 1; split n5 n6 n2; pause n9; write x=1; at 1.06",
 };
 
-it.each(Object.entries({ ...STATES, ...RAFT_STATES, "typed-nothing": "run etcd; at 8" }))(
-  "%s",
-  async (name, script) => {
-    const { view } = await ScriptedRun.of(script);
-    const labels = name.startsWith("raft-figure-7") ? FIGURE_7.labels : undefined;
-    const found = new Map<string, string[]>();
-    const note = (where: string, defects: string[]) => {
-      for (const defect of defects) found.getOrInsert(defect, []).push(where);
-    };
-    for (const language of [languageOf("en"), languageOf("zh-CN")])
-      for (const [font, ruler] of Object.entries(RULERS)) {
-        // An image is laid out with estimated widths, and then seen in either font.
-        note(
-          `an image in ${font}`,
-          pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false, labels }, ruler),
-        );
-        for (const window of WINDOWS) {
-          const { room } = window;
-          const setting = { room, language, ruler, hasControls: true, labels };
-          const where = `${window.name} in ${font}`;
-          note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
-          note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
-          // The tally takes room too, and nine rows need 460 px.
-          const mayScroll = view.register
-            ? room.width < 520 || room.height < (view.memberIds.length > 5 ? 490 : 350)
-            : room.width < 900 && MANY.has(name as StateName);
-          if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
-            note(where, ["the picture scrolls"]);
-        }
+const SCRIPTS = Object.entries({ ...STATES, ...RAFT_STATES, "typed-nothing": "run etcd; at 8" });
+
+it.each(SCRIPTS.map(([name, script], i) => [name, script, i] as const))("%s", async (name, script, i) => {
+  const { view } = await ScriptedRun.of(script);
+  const labels = name.startsWith("raft-figure-7") ? FIGURE_7.labels : undefined;
+  const found = new Map<string, string[]>();
+  const note = (where: string, defects: string[]) => {
+    for (const defect of defects) found.getOrInsert(defect, []).push(where);
+  };
+  for (const language of [languageOf("en"), languageOf("zh-CN")])
+    for (const [font, ruler] of Object.entries(RULERS)) {
+      // An image is laid out with estimated widths, and then seen in either font.
+      note(
+        `an image in ${font}`,
+        pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false, labels }, ruler),
+      );
+      for (const window of sampleOf(WINDOWS, 3, i)) {
+        const { room } = window;
+        const setting = { room, language, ruler, hasControls: true, labels };
+        const where = `${window.name} in ${font}`;
+        note(where, [...pictureDefects(view, setting), ...headlineDefects(view, setting, window)]);
+        note(`a story at ${where}`, pictureDefects(view, { ...setting, hasControls: false }));
+        // The tally takes room too, and nine rows need 460 px.
+        const mayScroll = view.register
+          ? room.width < 520 || room.height < (view.memberIds.length > 5 ? 490 : 350)
+          : room.width < 900 && MANY.has(name as StateName);
+        if (!mayScroll && pictureOf(view, setting).scene.layout.height > room.height + 5)
+          note(where, ["the picture scrolls"]);
       }
-    expect(
-      [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
-    ).toEqual([]);
-  },
-);
+    }
+  expect(
+    [...found].map(([defect, places]) => `${defect}: ${places.slice(0, 3).join(", ")} (${places.length})`),
+  ).toEqual([]);
+});
 
 it.each([
   ["a handover", "run; at 6.072"],

@@ -13,6 +13,7 @@ import type { Replay, ShownScene } from "../../../engine/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { picturePlot } from "../../../engine/story/scripts/locks/parts.ts";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import { fitDefects } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
 
@@ -67,10 +68,10 @@ it.each<[LabSystem, number, number]>([
 ])("%s with %i servers and %i clients fits", (system, servers, clients) => {
   const replay = replayOf(system, servers, clients);
   const found = new Map<string, string>();
-  for (const seconds of SECONDS)
+  for (const [i, seconds] of SECONDS.entries())
     for (const language of [languageOf("en"), languageOf("zh-CN")])
       for (const [font, ruler] of Object.entries(RULERS))
-        for (const room of ROOMS) {
+        for (const room of sampleOf(ROOMS, 3, i)) {
           const picture = replayedScene(momentOf(replay, seconds), room, language, ruler);
           const { layout } = picture.scene;
           const defects = [

@@ -10,6 +10,7 @@ import { replayedScene } from "../../../app/views/stage/systems.ts";
 import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { chapterOf, filledTable, lengthOf } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import { Explorer } from "../../narration/explore.ts";
 import { fitDefects, textOf } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
@@ -398,7 +399,7 @@ describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
       await player.reach(index);
       for (const language of [languageOf("en"), languageOf("zh-CN")])
         for (const [font, ruler] of Object.entries(RULERS))
-          for (const room of [IMAGE, ...ROOMS]) {
+          for (const room of sampleOf([IMAGE, ...ROOMS], 3, index)) {
             const picture = pictureOf(player, room, language, room === IMAGE ? IMAGE_RULER : ruler);
             for (const defect of fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, ruler, isWritten))
               found.set(defect, `scene ${index + 1} at ${room.width} in ${font}`);

@@ -8,6 +8,7 @@ import { centreOf } from "../../../app/views/stage/stack/picture/geometry.ts";
 import { lessonScenes } from "../../../app/views/stage/stack/register/lesson/scene.ts";
 import { serversAt } from "../../../engine/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import { Explorer } from "../../narration/explore.ts";
 import { fitDefects, textOf } from "./defects.ts";
 import { RULERS } from "./fonts.ts";
@@ -46,7 +47,7 @@ describe.each(LESSONS)("$id", (story) => {
     await player.dispatch(explorer.availableCommands[button]!);
     const defects = new Set<string>();
     let tallies = 0;
-    for (const { starts, lasts } of player.state.timeScale) {
+    for (const [i, { starts, lasts }] of player.state.timeScale.entries()) {
       player.scrub(starts + lasts / 2);
       const { replay, at } = player.state;
       const { faces, logs } = pictureOf(player).scene;
@@ -58,7 +59,7 @@ describe.each(LESSONS)("$id", (story) => {
       if (own?.role === "candidate" && !count?.startsWith(`${own.votes} of`)) defects.add(`${count} at ${at}`);
       if (own !== undefined && isElected !== (own.role === "leader")) defects.add(`the result at ${at}`);
       tallies += Number(own !== undefined);
-      for (const room of ROOMS) {
+      for (const room of sampleOf(ROOMS, 3, i)) {
         const picture = pictureOf(player, room);
         for (const defect of fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, RULERS.Inter, () => false))
           defects.add(`${defect} at ${at}, ${room.width} px`);

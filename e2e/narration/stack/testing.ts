@@ -7,6 +7,7 @@ import { Run } from "../../../engine/scenario/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
 import { caseNamed } from "../../../engine/story/cases.ts";
 import { tablesOf } from "../../../engine/systems/all/views.ts";
+import { IS_LONG_TIER } from "../../../scripts/test/sample.ts";
 import { type Claim, wellFormed } from "./agreement.ts";
 import type { Contract, Told } from "./contract.ts";
 import { pick, repairsOf } from "./faults.ts";
@@ -19,7 +20,7 @@ export const TERMINALS = specOf({ sandbox: "etcd", services: false }, 7);
 
 /** @param ofLongTier how many seeds the long tier takes. The others take one. */
 export function seedsOf(ofLongTier: number) {
-  const length = Number(process.env["STACK_SEEDS"] ?? (process.env["NARRATION"] === "all" ? ofLongTier : 1));
+  const length = Number(process.env["STACK_SEEDS"] ?? (IS_LONG_TIER ? ofLongTier : 1));
   return Array.from({ length }, (_, i) => i + 1);
 }
 

@@ -1,5 +1,6 @@
 /** The long tier searches every program again. After an intended change, run `scripts/report-cards.ts`. */
 import { expect, it } from "vitest";
+import { IS_LONG_TIER } from "../../../scripts/test/sample.ts";
 import { DECLARED } from "../../labs/catalog.ts";
 import { RECORDED_CARDS as CARDS } from "./recorded-cards.ts";
 import { reportCardOf } from "./report-card.ts";
@@ -13,13 +14,9 @@ it("every program has a card", () => {
   expect(Object.keys(CARDS)).toEqual(SEARCHED.map(({ id }) => id));
 });
 
-it.each(process.env["SEARCH_CASES"] === "all" ? Object.keys(CARDS) : SAMPLE)(
-  "%s has its card",
-  { timeout: 600_000 },
-  (id) => {
-    expect(cardOf(id)).toEqual(CARDS[id]);
-  },
-);
+it.each(IS_LONG_TIER ? Object.keys(CARDS) : SAMPLE)("%s has its card", { timeout: 600_000 }, (id) => {
+  expect(cardOf(id)).toEqual(CARDS[id]);
+});
 
 it.each(Object.keys(CARDS))("a partial search of %s agrees with its card", (id) => {
   const { verdicts, violations } = CARDS[id]!;

@@ -7,7 +7,7 @@ import { type Meter, meter } from "./meter.ts";
 import type { Parsers } from "./parsers.ts";
 import { SLOW_INPUTS } from "./slow-inputs.ts";
 
-const RUNS = Number(process.env["WORK_RUNS"] ?? 10);
+const RUNS = Number(process.env["WORK_RUNS"] ?? 3);
 /** The small sizes are within the limits of a fault line and an SQL query. The last two are compared. */
 const SIZES = [240, 900, 2_400, 9_600];
 const limitAt = (size: number): number => 5_000_000 + 3_000 * size;
