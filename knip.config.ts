@@ -26,7 +26,7 @@ export default (({ production }) => ({
     "engine/harness/mutants/*trial.ts!",
     "scripts/*.{ts,mjs}!",
     "vite.config.ts!",
-    "scripts/build/{job,stills/page,story-data,page-data,player-format,stills/format,system-names,readme-run,standalone-size}.ts!",
+    "scripts/build/{job,stills/page,story-data,page-data}.ts!",
     "scripts/test/vitest-reporter.ts!",
     "scripts/**/*.test.ts",
     // Started as separate programs, or kept as they were released.

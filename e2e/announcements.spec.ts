@@ -2,10 +2,8 @@
 import type { Page } from "@playwright/test";
 import { FAST } from "./clock.ts";
 import { leader, member } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { linkAfter } from "./layout/states.ts";
-
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 
 /** @returns a function that gives the announcements so far */
 async function listen(page: Page): Promise<() => Promise<string[]>> {

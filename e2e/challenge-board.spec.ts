@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "@playwright/test";
 import { packLink } from "../app/shared/link/link.ts";
+import { button } from "./harness.ts";
 
 const fileOf = (id: string): Record<string, unknown> =>
   JSON.parse(readFileSync(new URL(`../engine/story/challenges/revision-1/${id}.json`, import.meta.url), "utf8"));
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const region = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
 const REPLAY = "Replay my moves with the rule on";
 

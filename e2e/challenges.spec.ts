@@ -8,6 +8,7 @@ import { revisionsOf } from "../engine/challenge.ts";
 import { FAST } from "./clock.ts";
 import { member } from "./cluster.ts";
 import { eventsOf, expect, serveFolder, test as withHosts } from "./embed/host.ts";
+import { button } from "./harness.ts";
 import { chooseInMenu, openMenu } from "./header.ts";
 import { test as withPackage } from "./installed.ts";
 import { variantOf } from "./tiers.ts";
@@ -22,7 +23,6 @@ const upload = (json: object) => ({
   mimeType: "application/json",
   buffer: Buffer.from(JSON.stringify(json)),
 });
-const button = (place: Place, name: string | RegExp) => place.getByRole("button", { name, exact: true });
 const region = (place: Place, name: string) => place.getByRole("region", { name, exact: true });
 const expectAccessible = async (page: Page) =>
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);

@@ -2,11 +2,9 @@
 import type { Page } from "@playwright/test";
 import { leader } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
-import { section } from "./header.ts";
 
 async function openConsole(page: Page) {
-  await page.goto("/?seed=5&speed=1");
-  await section(page, "etcd").click();
+  await page.goto("/?sandbox=etcd&stack");
   await expect(leader(page)).toHaveCount(1);
   return { line: page.locator("#console-line"), output: page.getByRole("log") };
 }

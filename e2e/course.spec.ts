@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { NARRATED_STORIES } from "../engine/story/catalog.ts";
 import { courseOf, ESSENTIALS } from "../engine/story/course.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { chooseInMenu } from "./header.ts";
 import { nextButton, openScenes, sceneOf } from "./lesson.ts";
 import { variantOf } from "./tiers.ts";
@@ -17,7 +17,6 @@ const WAYS = {
 };
 
 const position = (page: Page) => page.locator("[data-position]");
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 const INPUTS = {
   mouse: (next: Locator) => next.click(),

@@ -1,7 +1,7 @@
 /** From the home page, every lock can be reached and left again, and the keyboard never loses its place. */
 import type { Page } from "@playwright/test";
 import { member, openPanel } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { linkAfter } from "./layout/states.ts";
 import { pickLock } from "./lock-picker.ts";
 import { expectKeys } from "./picture.ts";
@@ -9,7 +9,6 @@ import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const introduction = (page: Page) => page.getByText("A simulated etcd cluster");
 const picker = (page: Page) => button(page, /^Lock /);
 

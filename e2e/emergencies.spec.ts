@@ -13,13 +13,12 @@ import {
   shareLink,
   virtualTime,
 } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { expect, press, test } from "./harness.ts";
 import { section } from "./header.ts";
 import { variantOf } from "./tiers.ts";
 
 test.use({ frameClock: FAST });
 
-const press = (page: Page, name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
 const wayOut = (page: Page) => page.getByRole("group", { name: "Recovery" });
 
 async function openEtcd(page: Page): Promise<void> {

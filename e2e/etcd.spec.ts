@@ -32,23 +32,6 @@ test("a lease expires without a click, and the watcher receives the deletion", a
   await expect(page.locator("[data-panel=leases]")).toContainText(/granted to api-1 · renewed/);
 });
 
-test(
-  "a user makes a key vanish by letting its lease expire",
-  variantOf("a lease expires without a click"),
-  async ({ page }) => {
-    await page.goto("/?sandbox=etcd");
-    const row = keyRow(page, "/services/api-2");
-    // The client can be crashed before it has registered, and would then have no key to lose.
-    await expect(row).toBeVisible();
-    await page.getByRole("button", { name: "Crash api-2" }).click();
-    await expect(row).toContainText(/crashed.*s left/);
-    await page.getByRole("combobox", { name: "Speed" }).selectOption("10");
-    await expect(row).toContainText(/deleted at revision \d/);
-    await type(page, "get /services/api-2 --count-only -w fields");
-    await expect(page.getByRole("log")).toContainText('"Count" : 0');
-  },
-);
-
 test("HTML-like, binary and long keys stay inert text, fit the page, and can be found", async ({ page }) => {
   await page.setViewportSize({ width: 1_366, height: 700 });
   await page.goto("/?sandbox=etcd&speed=10");

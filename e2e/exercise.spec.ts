@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { FAST } from "./clock.ts";
 import { virtualTime } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
+import { button } from "./harness.ts";
 import { expectCleanLayout } from "./layout/check.ts";
 import { chooseInMenu } from "./header.ts";
 
@@ -16,7 +17,6 @@ const FIGURE_7 = `1 1 1 4 4 5 5 6 6 6
 (e) 1 1 1 4 4 4 4
 (f) 1 1 1 2 2 2 3 3 3 3 3`;
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const field = (page: Page) => page.getByRole("textbox", { name: "Logs" });
 
 async function openForm(page: Page): Promise<void> {

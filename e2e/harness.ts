@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, type FrameLocator, type Page, test as base } from "@playwright/test";
+import { expect, type FrameLocator, type Locator, type Page, test as base } from "@playwright/test";
 import { filesIn, respond } from "../bin/server.mjs";
 import { FEW_FRAMES, type FrameClock, installClock } from "./clock.ts";
 import { SITE } from "./site.ts";
@@ -107,3 +107,11 @@ export async function hold(page: Page, files: RegExp | string): Promise<() => vo
   await page.route(files, (route) => released.then(() => route.continue()));
   return resolve;
 }
+
+/** The button with exactly this name. */
+export const button = (root: Page | FrameLocator | Locator, name: string | RegExp): Locator =>
+  root.getByRole("button", { name, exact: true });
+
+export const press = (page: Page, name: string | RegExp): Promise<void> => button(page, name).click();
+
+export const headline = (page: Page): Locator => page.locator("[data-headline]");

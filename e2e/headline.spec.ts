@@ -2,13 +2,12 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { leader } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { linkAfter, STATES } from "./layout/states.ts";
 import { card } from "./picture.ts";
 
 test.use({ viewport: { width: 1440, height: 800 }, contextOptions: { reducedMotion: "reduce" } });
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const title = (page: Page) => page.locator("main [data-headline] h2");
 const detail = (page: Page) => page.locator("main [data-headline] h2 + p");
 const steps = (page: Page) => page.locator("[data-chain] li");

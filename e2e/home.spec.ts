@@ -1,7 +1,7 @@
 /** The home page: a recorded first picture, which the live engine continues. */
 import type { Page } from "@playwright/test";
 import { member, virtualTime } from "./cluster.ts";
-import { expect, hold, test } from "./harness.ts";
+import { button, expect, headline, hold, test } from "./harness.ts";
 import { atEachSize, expectCleanLayout } from "./layout/check.ts";
 import { expectSeen, visibleWords } from "./layout/seen.ts";
 
@@ -9,8 +9,6 @@ test.use({ viewport: { width: 1366, height: 700 } });
 
 const ENGINE = /worker-program/;
 const INTRODUCTION = /A simulated etcd cluster|一个模拟的 etcd 集群/;
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const headline = (page: Page) => page.locator("[data-headline]");
 const announcement = (page: Page) => page.locator("[data-announcements]");
 
 /** @returns a function that lets the engine's download finish */

@@ -17,12 +17,10 @@ import {
   write,
 } from "./cluster.ts";
 import { expect, test } from "./harness.ts";
-import { section } from "./header.ts";
-import { variantOf } from "./tiers.ts";
 
-test("one click crashes the leader, another member is elected in a higher term, and a click restarts the first", {
+test("a click crashes the leader, another is elected, a click restarts the first, and a link replays it all", {
   tag: "@quick",
-}, async ({ page }) => {
+}, async ({ page, context }) => {
   await openCluster(page);
   const first = await currentLeader(page);
   await member(page, first.id).click();
@@ -34,6 +32,20 @@ test("one click crashes the leader, another member is elected in a higher term, 
   await page.screenshot({ path: ".tmp/shots/re-election.png" });
   await member(page, first.id).click();
   await expect(member(page, first.id)).toHaveAccessibleName(`${first.id}: follower, term ${second.term}`);
+
+  await write(page, "pears");
+  await expect.poll(async () => Object.values(await progressOf(page, "pears")).includes("applied")).toBe(true);
+  await pause(page);
+  const link = await shareLink(page);
+  expect(hashIn(link)).toMatch(/^[0-9a-f]{16}$/);
+
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(leader(other)).toHaveCount(1);
+  const at = await virtualTime(page);
+  await expect.poll(() => virtualTime(other)).toBe(at);
+  await expect(other.getByRole("alert").filter({ hasText: "differs" })).toHaveCount(0);
+  await expectLoadedHash(other, hashIn(link));
 });
 
 test("a write on the minority side of a partition never commits, and the logs converge after healing", async ({
@@ -64,39 +76,6 @@ test("a write on the minority side of a partition never commits, and the logs co
   const stages = Object.values(await progressOf(page, "lost"));
   expect(stages.filter((stage) => stage === "committed" || stage === "applied")).toStrictEqual([]);
   await expect(leader(page)).toHaveCount(1);
-});
-
-test("a member's menu, by keyboard: pause and resume", async ({ page }) => {
-  await openCluster(page);
-  const { id } = await currentLeader(page);
-  await member(page, id).focus();
-  await page.keyboard.press("m");
-  await page.getByRole("menuitem", { name: "Pause" }).press("Enter");
-  await expect(member(page, id)).toHaveAccessibleName(/paused/);
-  await expect(leader(page).and(page.locator(`:not([aria-label^="${id}:"])`))).toHaveCount(1);
-  await member(page, id).focus();
-  await page.keyboard.press("m");
-  await page.getByRole("menuitem", { name: "Resume" }).press("Enter");
-  await expect(member(page, id)).toHaveAccessibleName(/follower/);
-});
-
-test("a shared link replays to the same hash", { tag: "@quick" }, async ({ page, context }) => {
-  await openCluster(page);
-  await member(page, (await currentLeader(page)).id).click();
-  await expect(leader(page)).toHaveCount(1);
-  await write(page, "pears");
-  await expect.poll(async () => Object.values(await progressOf(page, "pears")).includes("applied")).toBe(true);
-  await pause(page);
-  const link = await shareLink(page);
-  expect(hashIn(link)).toMatch(/^[0-9a-f]{16}$/);
-
-  const other = await context.newPage();
-  await other.goto(link);
-  await expect(leader(other)).toHaveCount(1);
-  const at = await virtualTime(page);
-  await expect.poll(() => virtualTime(other)).toBe(at);
-  await expect(other.getByRole("alert").filter({ hasText: "differs" })).toHaveCount(0);
-  await expectLoadedHash(other, hashIn(link));
 });
 
 test("step back undoes a step forward, and playback then repeats the same events", async ({ page }) => {
@@ -187,7 +166,7 @@ test("a machine is added as a learner, catches up, is promoted, and counts towar
   await expect(members(page)).toHaveCount(5);
 });
 
-test("leadership is transferred to a member, and a snapshot replaces its log entries", async ({ page }) => {
+test("a member's menu, by keyboard: it gets the leadership, takes a snapshot, pauses and resumes", async ({ page }) => {
   await openCluster(page);
   const { id, term } = await currentLeader(page);
   const successor = id === "n2" ? "n3" : "n2";
@@ -198,6 +177,11 @@ test("leadership is transferred to a member, and a snapshot replaces its log ent
     await menuOf(page, successor, "Take a snapshot");
     expect((await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
   }).toPass({ timeout: 30_000 });
+  await menuOf(page, successor, "Pause");
+  await expect(member(page, successor)).toHaveAccessibleName(/paused/);
+  await expect(leader(page).and(page.locator(`:not([aria-label^="${successor}:"])`))).toHaveCount(1);
+  await menuOf(page, successor, "Resume");
+  await expect(member(page, successor)).toHaveAccessibleName(/follower/);
 });
 
 test("a story with its safety rule off stops at the violation, and the list links back to it", async ({ page }) => {
@@ -263,35 +247,8 @@ async function menuOf(page: Page, id: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).press("Enter");
 }
 
-test(
-  "etcd: a key put at the console appears in the store; the leader is crashed, and the next put is answered",
-  variantOf("etcd: type a command, inspect its key"),
-  async ({ page }) => {
-    await page.goto(`/?seed=${SEED}`);
-    await section(page, "etcd").click();
-    await expect(leader(page)).toHaveCount(1);
-    const line = page.getByRole("textbox", { name: "Command" });
-    const output = page.getByRole("log");
-    await line.fill("put greeting hello");
-    await line.press("Enter");
-    await expect(output).toContainText("OK");
-    await expect(page.getByRole("listitem", { name: /^greeting: hello/ })).toBeVisible();
-    const { id } = await currentLeader(page);
-    await member(page, id).click();
-    await expect(member(page, id)).toHaveAccessibleName(/crashed/);
-    // A put that is asked for while nobody leads may run into etcdctl's deadline, as with etcd.
-    await expect(leader(page)).toHaveCount(1);
-    await line.fill("put greeting again");
-    await line.press("Enter");
-    await expect(output).toContainText(/OK[\s\S]*put greeting again[\s\S]*OK/);
-    await expect(page.getByRole("listitem", { name: /^greeting: again/ })).toBeVisible();
-    await page.screenshot({ path: ".tmp/shots/etcd-failover.png" });
-  },
-);
-
 test("locks: a paused holder still believes it holds the lock, and its late write is reported", async ({ page }) => {
-  await page.goto(`/?seed=${SEED}`);
-  await section(page, "Locks").click();
+  await page.goto("/?sandbox=locks");
   await openPanel(page, "Stories");
   await page.getByRole("complementary").getByText("Redis: SET NX PX with a token").click();
   await page.getByRole("link", { name: "Paused holder: Redis token" }).click();

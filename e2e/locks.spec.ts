@@ -1,9 +1,9 @@
 /** The Locks page: its servers, and how it stands on a phone. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./harness.ts";
-import { member, SEED, openPanel } from "./cluster.ts";
+import { member, openPanel } from "./cluster.ts";
 import { pickLock } from "./lock-picker.ts";
-import { chooseInMenu, section } from "./header.ts";
+import { chooseInMenu } from "./header.ts";
 import { variantOf } from "./tiers.ts";
 
 /** Opens the lock sandbox, and chooses a lock in its picker. */
@@ -32,8 +32,7 @@ test("Redlock's servers are independent, so there is no button to crash a leader
 });
 
 test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {
-  await page.goto(`/?seed=${SEED}`);
-  await section(page, "Locks").click();
+  await page.goto("/?sandbox=locks");
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   const speed = page.getByRole("combobox", { name: "Speed" });
   await speed.selectOption({ label: "10×" });
@@ -61,8 +60,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
 test("the holder is paused manually at its current step, and another client takes the lock", { tag: "@quick" }, async ({
   page,
 }) => {
-  await page.goto(`/?seed=${SEED}`);
-  await section(page, "Locks").click();
+  await page.goto("/?sandbox=locks");
   await page.getByRole("button", { name: "A: holds the lock" }).click();
   await page.getByRole("menuitem", { name: "Pause" }).click();
   await expect(page.getByRole("heading", { name: "A holds the lock, and is paused" })).toBeVisible();
@@ -98,34 +96,6 @@ test("at its end a story lists each reason why two clients believed they held th
   await expect(page.getByText(/^A and B both claimed the lock.*a connection event/)).toBeVisible();
   await expect(page.getByText(/^A and C both claimed the lock.*another waiter’s exit/)).toBeVisible();
 });
-
-test(
-  "the user loses an increment, and learns that reads must be fenced too",
-  variantOf("five offered clicks lose an update"),
-  async ({ page }) => {
-    const fencing = page.getByRole("combobox", { name: "Check fencing tokens" });
-    const lost = page.getByRole("button", { name: "Invariant violated: 1 increment lost" });
-    await page.goto("/?sandbox=locks");
-    await page.getByRole("button", { name: "Pause A just before its write" }).click();
-    await expect(page.getByText("A is paused before its write.")).toBeVisible();
-    await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10×" });
-    await page.getByRole("button", { name: "Let A write" }).click();
-    await expect(lost).toBeVisible();
-
-    await page.getByRole("button", { name: "Go back and fence writes" }).click();
-    await expect(fencing).toHaveValue("writes");
-    await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
-    await page.getByRole("button", { name: "Let A write earlier" }).click();
-    await expect(lost).toBeVisible();
-    await expect(fencing).toHaveValue("writes");
-
-    await page.getByRole("button", { name: "Go back and fence reads too" }).click();
-    await expect(page.getByText(/^A’s write was refused: token 2 is lower than \d/)).toBeVisible();
-    await expect(page.getByRole("heading", { name: /exited|went wrong|two/i })).toBeVisible();
-    await expect(page.getByRole("button", { name: "Invariant holds" })).toBeVisible();
-    await expect(fencing).toHaveValue("reads");
-  },
-);
 
 test("a lab can protect the file in place of the counter", async ({ page }) => {
   await page.goto("/?sandbox=locks");

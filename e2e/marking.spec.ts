@@ -4,12 +4,11 @@ import { deflateRawSync } from "node:zlib";
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { unpackLink } from "../app/shared/link/link.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 const fileOf = (id: string): Record<string, unknown> => JSON.parse(read(`../engine/story/challenges/${id}.json`));
 const released = (id: string): string => read(`links/release-2c5ae4ac/solutions/${id}.link.txt`).trim();
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const rowsOf = (page: Page) => page.locator("tbody tr");
 
 function linkOf(challenge: unknown, answer: unknown): string {

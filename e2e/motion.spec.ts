@@ -2,11 +2,10 @@
 import type { Page } from "@playwright/test";
 import { REAL_TIME } from "./clock.ts";
 import { member } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 
 test.use({ viewport: { width: 1366, height: 700 }, frameClock: REAL_TIME });
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const token = (page: Page, kind: string) => page.locator(`[data-token][data-kind=${kind}]`).first();
 const animations = (page: Page) => () => page.evaluate(() => document.getAnimations().length);
 

@@ -1,11 +1,8 @@
 /** The reader's own run: its scenes, its split, its code, and the places that links name. */
-import type { Page } from "@playwright/test";
 import { encodeLink } from "../app/shared/link/link.ts";
 import { SUBJECT_SPECS } from "../app/playback/live/subjects.ts";
 import { leader, member, openCluster, openPanel, pause, virtualTime, withoutQuorum } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
-
-const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
+import { expect, press, test } from "./harness.ts";
 
 test("a crash is narrated and announced; a scene seeks to its time; a disabled rule is struck out in the code", async ({
   page,

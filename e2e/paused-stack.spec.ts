@@ -1,11 +1,8 @@
 /** A paused moment of the whole stack. Its link is made with the engine, which a file with quick tests must not import. */
-import type { Page } from "@playwright/test";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { linkTo } from "./layout/states.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
-
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 test("a paused run finds the entry of a key, holds a message, and opens the full timeline", async ({ page }) => {
   await page.goto(`/#${await linkTo("handover")}`);

@@ -2,14 +2,13 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { FAST } from "./clock.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { atEachSize } from "./layout/check.ts";
 import { expectSeen } from "./layout/seen.ts";
 import { linkAfter, linkTo } from "./layout/states.ts";
 
 test.use({ frameClock: FAST });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const sizes = (...all: [number, number][]) => all.map(([width, height]) => ({ width, height }));
 
 async function openPaused(page: Page, link: Promise<string>): Promise<void> {

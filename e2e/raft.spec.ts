@@ -4,11 +4,10 @@ import type { Page } from "@playwright/test";
 import { member, openCluster, openPanel, pause, withoutQuorum } from "./cluster.ts";
 import { FAST } from "./clock.ts";
 import { expect, test } from "./embed/host.ts";
+import { button, press } from "./harness.ts";
 import { linkAfter } from "./layout/states.ts";
 import { scrolling } from "./picture.ts";
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const press = (page: Page, name: string) => button(page, name).click();
 const COMMITTED = "[data-entry][data-committed]";
 
 async function choose(page: Page, id: string, entry: string): Promise<void> {

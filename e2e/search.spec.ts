@@ -1,12 +1,11 @@
 /** "Find a failure" in the lock sandbox. */
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { atEachSize, expectCleanLayout } from "./layout/check.ts";
 import { pickLock } from "./lock-picker.ts";
 import { variantOf } from "./tiers.ts";
 
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const counterexample = (page: Page) => page.getByRole("region", { name: "Smallest counterexample" });
 const cells = (page: Page, state: string) => page.locator(`td > [data-state=${state}]`);
 const LOST_INCREMENT = { name: /loses an increment\.$/ };

@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import type { Locator, Page } from "@playwright/test";
 import { expectLoadedHash, hashIn, jsonIn, leader, openPanel } from "./cluster.ts";
+import { press } from "./harness.ts";
 import { chooseInMenu } from "./header.ts";
 import { expect, test } from "./installed.ts";
-import { editor, MODULE, openEditor, press, SEARCH } from "./own-lock/editor.ts";
+import { editor, MODULE, openEditor, SEARCH } from "./own-lock/editor.ts";
 
 const PASSWORD = "planted-pw";
 const shareDialog = (page: Page): Locator => page.getByRole("dialog", { name: "Share" });

@@ -2,11 +2,10 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { jsonIn, leader, member, openPanel, pause, shareLink, virtualTime } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 import { chooseInMenu, section } from "./header.ts";
 import { variantOf } from "./tiers.ts";
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const alerts = (page: Page) => page.getByRole("alert").filter({ hasText: /\S/ });
 
 async function crashN1(page: Page): Promise<void> {

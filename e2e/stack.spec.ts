@@ -2,7 +2,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { leader, member, pause, shareLink, virtualTime } from "./cluster.ts";
-import { expect, openSandboxed, test } from "./harness.ts";
+import { button, expect, openSandboxed, test } from "./harness.ts";
 import { expectCleanLayout } from "./layout/check.ts";
 import { expectSeen } from "./layout/seen.ts";
 import { card, expectEntries, expectKeys, scrolling } from "./picture.ts";
@@ -10,7 +10,6 @@ import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const layer = (page: Page, id: string) => page.locator(`[data-panel=${id}]`);
 const speed = (page: Page) => page.getByRole("combobox", { name: "Speed" });
 const boxes = (page: Page) =>

@@ -1,10 +1,8 @@
 /** On the home page, the numbered steps light up one by one. */
 import type { Page } from "@playwright/test";
-import { expect, test } from "./harness.ts";
+import { button, expect, test } from "./harness.ts";
 
 test.use({ viewport: { width: 1366, height: 700 }, frameClock: { speed: 2, restMs: 15 } });
-
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 /** Records each step that becomes the current one, and each picture in which a member and the steps disagree. */
 async function watchSteps(page: Page) {

@@ -1,7 +1,7 @@
 /** The stills that the home, Raft and etcd pages show until their scripts arrive. */
 import type { Page } from "@playwright/test";
 import { member } from "./cluster.ts";
-import { expect, hold, test } from "./harness.ts";
+import { button, expect, hold, test } from "./harness.ts";
 import { variantOf } from "./tiers.ts";
 
 const SCRIPTS = /assets\/(?!_virtual_worker).*\.js/;
@@ -9,7 +9,6 @@ const ENGINE = /worker-program/;
 const CRASHED = "The cluster has no leader.";
 
 const still = (page: Page) => page.locator(".still");
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 async function openStill(page: Page, query: string) {
   const scripts = await hold(page, SCRIPTS);

@@ -1,16 +1,14 @@
 /** The Storage panel of the etcd page: the files on each member's disk. */
 import { FAST } from "./clock.ts";
 import { expect, test } from "./harness.ts";
-import { leader, member, SEED, currentLeader, openPanel } from "./cluster.ts";
-import { section } from "./header.ts";
+import { leader, member, currentLeader, openPanel } from "./cluster.ts";
 
 test.use({ frameClock: FAST });
 
 test("each member's WAL segment is listed with its records, and a manual snapshot appears as a file next to it", async ({
   page,
 }) => {
-  await page.goto(`/?seed=${SEED}`);
-  await section(page, "etcd").click();
+  await page.goto("/?sandbox=etcd&stack");
   await expect(leader(page)).toHaveCount(1);
   await page.getByRole("textbox", { name: "Command" }).fill("put greeting hello");
   await page.keyboard.press("Enter");

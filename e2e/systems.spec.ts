@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { addSuggested } from "./annotate/editor.ts";
 import { member } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, headline, test } from "./harness.ts";
 import { chooseInMenu } from "./header.ts";
 import { linkAfter } from "./layout/states.ts";
 import { pickLock } from "./lock-picker.ts";
@@ -12,8 +12,6 @@ import { variantOf } from "./tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
-const headline = (page: Page) => page.locator("[data-headline]");
 const SLOW = { timeout: 45_000 };
 
 async function crashBeforeCopy(page: Page): Promise<void> {

@@ -2,13 +2,11 @@
 import type { Page } from "@playwright/test";
 import { FAST } from "./clock.ts";
 import { member } from "./cluster.ts";
-import { expect, test } from "./harness.ts";
+import { button, expect, headline, test } from "./harness.ts";
 import { variantOf } from "./tiers.ts";
 
 test.use({ frameClock: FAST });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
-const headline = (page: Page) => page.locator("[data-headline]");
 const written = (page: Page, id: string) => page.locator(`[data-log=${id}] [data-entry]`, { hasText: "x=1" });
 /** Auto gives each step of a write and an election its time. */
 const PLAYED = { timeout: 45_000 };

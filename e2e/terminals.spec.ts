@@ -1,9 +1,10 @@
 /** Several etcdctl terminals, on the site and in a tutorial's page. */
 import { readFileSync } from "node:fs";
-import type { FrameLocator, Locator, Page } from "@playwright/test";
+import type { FrameLocator, Page } from "@playwright/test";
 import { FAST, FEW_FRAMES } from "./clock.ts";
 import { shareLink } from "./cluster.ts";
 import { expect, test } from "./embed/host.ts";
+import { button } from "./harness.ts";
 import { expectSeen } from "./layout/seen.ts";
 import { variantOf } from "./tiers.ts";
 
@@ -12,7 +13,6 @@ test.use({ viewport: { width: 1366, height: 768 }, frameClock: FAST });
 /** At Auto, each command takes some seconds to travel. */
 const SLOWED = { timeout: 30_000 };
 
-const button = (root: Page | FrameLocator | Locator, name: string) => root.getByRole("button", { name, exact: true });
 const screen = (root: Page | FrameLocator, name: string) => root.getByRole("log", { name, exact: true });
 
 async function paste(page: Page, text: string): Promise<void> {

@@ -4,12 +4,12 @@ import { join, resolve } from "node:path";
 import { chromium, expect, type Page } from "@playwright/test";
 import { UserError } from "../bin/errors.mjs";
 import { folderSite, listen, siteHandler } from "../bin/server.mjs";
+import { runFile, TIMES } from "./build/readme-run.ts";
 import { ensureChromium } from "./lib/browsers.ts";
 import { readText, ROOT, write } from "./lib/files.ts";
 import { parseFlags } from "./lib/flags.ts";
 import { log } from "./lib/log.ts";
 import { main as picture } from "./picture.ts";
-import { importSource } from "./vite/bundle.ts";
 
 const USAGE = `Usage: npm run screenshots -- [NAME…] [--site FOLDER]
 
@@ -113,8 +113,6 @@ const SCREENSHOTS: Record<string, (page: Page) => Promise<void>> = {
 const ANIMATIONS: Record<string, (path: string) => Promise<void>> = {
   "leader-crash": (path) => picture(["crash-the-leader", path, "--from=scene:1", "--to=scene:5", "--seconds=12"]),
   async "whole-stack"(path) {
-    const { runFile, TIMES }: typeof import("./build/readme-run.ts") =
-      await importSource("scripts/build/readme-run.ts");
     const source = join(ROOT, ".tmp/whole-stack.lockstep.json");
     write(source, await runFile());
     await picture([source, path, `--from=${TIMES.from}`, `--to=${TIMES.to}`, "--seconds=18", "--width=1040"]);

@@ -42,6 +42,7 @@ async function serveSources({ gateway, port, open }: ReturnType<typeof readFlags
   server.close();
   const { createServer } = await import("vite");
   const options = { host: "127.0.0.1", port: Number(host.split(":")[1]), strictPort: true };
-  await (await createServer({ root: ROOT, server: options })).listen();
+  // A bundled configuration would depend on the sources that the build imports, and each edit would restart the server.
+  await (await createServer({ root: ROOT, configLoader: "native", server: options })).listen();
   announce(`http://${host}/`, open);
 }

@@ -1,9 +1,9 @@
 /** Nothing that an author types in the caption editor is lost, or left out without a word. */
 import type { Page } from "@playwright/test";
 import { storyLink } from "../embed/stories.ts";
-import { expect, test } from "../harness.ts";
+import { button, expect, test } from "../harness.ts";
 import { chooseInMenu } from "../header.ts";
-import { button, setTime } from "./editor.ts";
+import { setTime } from "./editor.ts";
 
 test.use({ viewport: { width: 1_366, height: 700 }, reducedMotion: "reduce" });
 

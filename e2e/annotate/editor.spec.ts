@@ -2,14 +2,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
-import { expect, test } from "../harness.ts";
+import { button, expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "../layout/check.ts";
 import { CORPUS } from "../links/corpus.ts";
-import { addSuggested, button, download, marksOf, setTime } from "./editor.ts";
+import { addSuggested, download, marksOf, setTime } from "./editor.ts";
 import { chooseInMenu } from "../header.ts";
 import { openScenes } from "../lesson.ts";
 import { storedBy } from "../links/stored.ts";
-import { pickLock } from "../lock-picker.ts";
 import { variantOf } from "../tiers.ts";
 
 const fragmentOf = (name: string): string =>

@@ -2,8 +2,6 @@
 import type { Page } from "@playwright/test";
 import { expect } from "../harness.ts";
 
-export const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
-
 /** The numbers on the timeline, as "Caption 1 at 0.25", in their order in the story. */
 export const marksOf = (page: Page) =>
   page

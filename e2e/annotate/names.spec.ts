@@ -1,6 +1,5 @@
-import { expect, test } from "../harness.ts";
 import { storyLink } from "../embed/stories.ts";
-import { button } from "./editor.ts";
+import { button, expect, test } from "../harness.ts";
 
 test.use({ viewport: { width: 1_366, height: 700 }, reducedMotion: "reduce" });
 

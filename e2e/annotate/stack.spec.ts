@@ -3,9 +3,10 @@ import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { FrameLocator, Page } from "@playwright/test";
 import { expect, test } from "../embed/host.ts";
+import { button } from "../harness.ts";
 import { chooseInMenu } from "../header.ts";
 import { scratchFolder } from "../installed.ts";
-import { addSuggested, button, download, setTime } from "./editor.ts";
+import { addSuggested, download, setTime } from "./editor.ts";
 
 async function expectLayers(root: Page | FrameLocator): Promise<void> {
   await expect(root.getByText(/^I have (the lock|it)\.$/)).toBeVisible();

@@ -8,6 +8,7 @@ import { openScenes } from "../lesson.ts";
 import { EXPLORE_FILE } from "../links/corpus.ts";
 import { storedPath } from "../links/stored.ts";
 import { printedAddress } from "../program.ts";
+import { variantOf } from "../tiers.ts";
 import { words } from "./surface.ts";
 
 const TITLE = { name: "The test fails after a pause" };
@@ -108,7 +109,6 @@ test(
 /** It logs, violates a property and throws after some faults, so every part of the report is filled. */
 const PROGRAM = `import Redis from "ioredis";
 import { counter, critical, me, sleep, work } from "lockstep/lab";
-import { variantOf } from "../tiers.ts";
 export default async function client() {
   const redis = new Redis();
   console.log(me);

@@ -307,7 +307,7 @@ const SLIDEV_HEAD = '---\ntheme: none\nfavicon: "data:,"\nfonts: { provider: non
 
 test(
   "a Slidev slide fits its stage under a base path, and shares the clicker",
-  variantOf("a Marp slide fits its stage"),
+  variantOf("VitePress builds and plays embeds"),
   async ({ page, installed }) => {
     test.slow();
     const tools = await installTool("Slidev", "slidev/package-lock.json", (copy) =>

@@ -13,8 +13,11 @@ import { EMBED_FILE, expect, openSandboxed, test } from "../harness.ts";
 
 const QUERY = `?seed=${SEED}&speed=1&autoplay=1`;
 
-test("embed.html runs from a local file", async ({ page }) => {
-  await page.goto(`${EMBED_FILE}${QUERY}`);
+test("embed.html waits to be played, and runs from a local file", async ({ page }) => {
+  await page.goto(`${EMBED_FILE}?seed=${SEED}&speed=1`);
+  await expect(members(page)).toHaveCount(5);
+  expect(await virtualTime(page)).toBe(0);
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(leader(page)).toHaveCount(1);
   const first = await currentLeader(page);
   await member(page, first.id).click();
@@ -22,10 +25,13 @@ test("embed.html runs from a local file", async ({ page }) => {
   await expect(leader(page)).toHaveCount(1);
 });
 
-test("embed.html runs in a 320 px sandboxed frame without overflow", async ({ page }) => {
+test("embed.html runs in a 320 px sandboxed frame without overflow, and leaves the focus with its host", async ({
+  page,
+}) => {
   const frame = await openSandboxed(page, QUERY, 320);
   await expect(leader(frame)).toHaveCount(1);
   await expect(members(frame)).toHaveCount(5);
+  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe("BODY");
   const { over, control } = await frame.locator("html").evaluate((html) => ({
     over: html.scrollWidth - html.clientWidth,
     control: [...document.querySelectorAll("button, select, [role=button]")].every((element) => {
@@ -40,14 +46,6 @@ test("embed.html runs in a 320 px sandboxed frame without overflow", async ({ pa
   await page.screenshot({ path: ".tmp/shots/embed-320.png" });
 });
 
-test("an embed waits to be played", async ({ page }) => {
-  const frame = await openSandboxed(page, `?seed=${SEED}&speed=1`, 480);
-  await expect(members(frame)).toHaveCount(5);
-  expect(await virtualTime(frame)).toBe(0);
-  await frame.getByRole("button", { name: "Play", exact: true }).click();
-  await expect(leader(frame)).toHaveCount(1);
-});
-
 test("an embed shows the moment that a link names", async ({ page }) => {
   await openCluster(page);
   await pause(page);
@@ -56,10 +54,4 @@ test("an embed shows the moment that a link names", async ({ page }) => {
   const frame = await openSandboxed(page, link.slice(link.indexOf("#")), 640);
   await expect(leader(frame)).toHaveAccessibleName(name ?? "");
   await expect.poll(() => virtualTime(frame)).toBe(at);
-});
-
-test("an embed never takes the focus from its host", async ({ page }) => {
-  const frame = await openSandboxed(page, QUERY, 640);
-  await expect(leader(frame)).toHaveCount(1);
-  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe("BODY");
 });

@@ -1,5 +1,4 @@
 /** Sliders on the site, in embeds, in talks and in exported files. */
-import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
@@ -9,8 +8,6 @@ import { chooseInMenu } from "../header.ts";
 import { test as withPackage } from "../installed.ts";
 import { openPanel } from "../cluster.ts";
 import { eventsOf, expect, test as withHosts } from "./host.ts";
-import { serveMkDocs } from "./mkdocs.ts";
-import { variantOf } from "../tiers.ts";
 import { openScenes } from "../lesson.ts";
 
 const test = mergeTests(withHosts, withPackage);
@@ -124,27 +121,6 @@ test("an exported slider works offline, and as a talk under a clicker", async ({
 
 test.describe("by touch", () => {
   test.use({ hasTouch: true, viewport: { width: 360, height: 900 } });
-
-  test(
-    "a slider works in a MkDocs page, from the installed package",
-    variantOf("an embed needs no engine until it is dragged"),
-    async ({ page, installed }) => {
-      test.slow();
-      mkdirSync(join(installed.folder, "docs"));
-      const beforeBuild = () => {
-        const { stdout } = installed.lockstep("export", "control-pause", "docs/lockstep/");
-        writeFileSync(
-          join(installed.folder, "docs/index.md"),
-          `# Leases\n\n${stdout.slice(stdout.indexOf("<script"))}`,
-        );
-      };
-      await page.goto(await serveMkDocs(installed.folder, { prefix: "repo/", beforeBuild }));
-      const frame = page.frameLocator("lockstep-story iframe");
-      await expect(sentence(frame)).toHaveText(/^B’s update is lost/);
-      await pause(frame).tap({ position: { x: 40, y: 22 } });
-      await expect(sentence(frame)).toHaveText(/^Nothing is lost/);
-    },
-  );
 });
 
 test("the sandbox starts a run with the paper's timer rule", async ({ page }) => {

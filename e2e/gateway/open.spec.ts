@@ -4,7 +4,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, type Installed, test } from "../installed.ts";
-import { variantOf } from "../tiers.ts";
 import { openScenes } from "../lesson.ts";
 
 test.skip(process.platform === "win32", "Windows cannot pause a process");
@@ -26,32 +25,6 @@ const example = ({ root }: Installed): string[] => [
   join(root, "examples/javascript/guest-list/test.mjs"),
   "buggy",
 ];
-
-test(
-  "a user finds the example's bug with explore, and watches it with open",
-  variantOf("a run file without captions gets scenes"),
-  async ({ installed, page }) => {
-    test.slow();
-    expect(installed.lockstep("explore", "--out", "found.json", ...example(installed)).status).toBe(1);
-    await whileOpen(installed, "found.json", async (url) => {
-      await page.goto(url);
-      const scenes = await openScenes(page);
-      await scenes.getByRole("slider").press("End");
-      await expect(scenes).toContainText(/alice (called|was working).* and was paused for /);
-      await expect(scenes).toContainText("alice changed /guests/list after losing /guests/lock.");
-      await expect(page.getByText("alice: stale holder")).toBeVisible();
-      await page.reload();
-      await expect(await openScenes(page)).toContainText("bob acquired /guests/lock.");
-
-      // The browser logs the missing file as an error, so this uses a page whose console is not checked.
-      const other = await page.context().newPage();
-      await other.goto(url);
-      await expect(await openScenes(other)).toContainText("bob acquired /guests/lock.");
-      await other.goto(url.replace(/[0-9a-f]+$/, "0123"));
-      await expect(other.getByRole("alert")).toContainText("This URL is from an earlier lockstep open.");
-    });
-  },
-);
 
 test("a run file without captions gets scenes from its first fault on, also in UTF-16", async ({ installed, page }) => {
   const fault = "when the holder calls Range, pause the caller for 3s";

@@ -1,7 +1,7 @@
-/** Checks the layout of each sandbox at a few eventful moments, and with each of its menus and panels open. */
-import type { Locator, Page } from "@playwright/test";
-import { leader, member, openCluster } from "../cluster.ts";
-import { expect, test } from "../harness.ts";
+/** Each sandbox opens with few controls, stands still along its guided exercise, and has clean menus and panels. */
+import type { Page } from "@playwright/test";
+import { leader } from "../cluster.ts";
+import { button, expect, test } from "../harness.ts";
 import { atEachSize, expectCleanLayout } from "./check.ts";
 import { openMenu } from "../header.ts";
 import { variantOf } from "../tiers.ts";
@@ -15,98 +15,118 @@ const SIZES = [
   { width: 683, height: 350 },
 ];
 
-const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-const setSpeed = (page: Page, speed: string) => page.getByRole("combobox", { name: "Speed" }).selectOption(speed);
+const CONTROLS = "a[href], button, select, input, textarea, summary, [role=button], [role=slider]";
 
-/** The lock's clients have Pause buttons too. */
-async function pause(page: Page): Promise<void> {
-  const playback = page.getByRole("region", { name: "Playback" });
-  await playback.getByRole("button", { name: "Pause" }).click();
-  await expect(playback.getByRole("button", { name: "Play" })).toBeVisible();
-}
-
-async function choose(page: Page, id: string, entry: string): Promise<void> {
-  await member(page, id).click({ button: "right" });
-  await page.getByRole("menuitem", { name: entry }).click();
-}
-
-/** Each journey calls `check` whenever it has paused at a moment of interest. */
-const JOURNEYS: Readonly<Record<string, (page: Page, check: (moment: string) => Promise<void>) => Promise<void>>> = {
-  async raft(page, check) {
-    await openCluster(page, { autoplay: "1" });
-    await member(page, "n1").click();
-    await press(page, "Write x=1");
-    // If one candidate lacked the entry, the election would go differently.
-    await expect(page.locator("[data-entry='2'][data-committed]")).toHaveCount(4);
-    await pause(page);
-    await check("after a write");
-    await choose(page, "n2", "Time out now");
-    await choose(page, "n3", "Time out now");
-    await setSpeed(page, "0.01");
-    await press(page, "Play");
-    // The tally opens on the rival with more votes, which depends on the instant of the pause.
-    await page.getByRole("region", { name: "Votes" }).getByRole("button", { name: "n2" }).click();
-    await expect(page.getByText("n3 voted no")).toBeVisible();
-    await pause(page);
-    await check("during an election");
-    await press(page, "Partition…");
-    await press(page, "Partition");
-    await check("partitioned");
-  },
-  async etcd(page, check) {
-    await page.goto("/?sandbox=etcd&speed=10&autoplay=1");
-    await expect(page.getByText("deleted at revision").first()).toBeVisible();
-    await pause(page);
-    await check("after a lease expired");
-    await press(page, "Crash api-2");
-    await leader(page).click();
-    await check("without a leader");
-  },
-  async locks(page, check) {
-    await page.goto("/?sandbox=locks&autoplay=1");
-    await press(page, "Pause A just before its write");
-    await expect(page.getByText("A is paused before its write.")).toBeVisible();
-    await setSpeed(page, "10");
-    await expect(page.getByRole("button", { name: "Let A write" })).toBeEnabled();
-    await pause(page);
-    await check("with a stale holder");
-    await press(page, "Let A write");
-    await expect(page.getByRole("heading", { name: /^A overwrote [BC]’s update/ })).toBeVisible();
-    // The story pauses at its end.
-    await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-    await check("after a stale write");
-  },
-};
-
-for (const [sandbox, journey] of Object.entries(JOURNEYS)) {
-  test(`${sandbox} sandbox: clean layout while paused, and in every menu`, {
-    tag: sandbox === "locks" ? [] : ["@long"],
-  }, async ({ page }) => {
-    test.slow();
+for (const [sandbox, limit, primary, settled] of [
+  ["locks", 35, "Pause A just before its write", "C watches B"],
+  ["etcd", 35, "Crash api-2", "10.0.0.13:8080"],
+  ["raft", 28, "Crash the leader", "committed up to 1"],
+] as const)
+  test(`${sandbox} opens with at most ${limit} controls, and one primary button`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 700 });
-    await journey(page, async (moment) => {
-      await atEachSize(page, SIZES, () => expectCleanLayout(page, `${sandbox} ${moment}`));
-    });
-    await atEachSize(page, SIZES, async () => {
-      // The member under the pointer shows one more opener.
-      await page.mouse.move(0, 0);
-      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-      for (const opener of await page.locator("main [aria-haspopup=menu]").filter({ visible: true }).all())
-        await checkMenu(page, opener, sandbox);
-    });
+    await page.goto(`/?sandbox=${sandbox}&autoplay=1`);
+    await expect(page.getByText(settled).first()).toBeVisible();
+    const count = await page
+      .locator(CONTROLS)
+      .filter({ visible: true })
+      .evaluateAll((all) => all.filter((one) => one.getBoundingClientRect().bottom > 0).length);
+    expect(count).toBeGreaterThan(15);
+    expect(count).toBeLessThanOrEqual(limit);
+    await expect(page.locator("[data-look=solid]")).toHaveText([primary]);
   });
+
+/** Each step presses a button, and ends when its text is on the page. */
+const EXERCISES = {
+  locks: [
+    [null, "C watches B"],
+    ["Pause A just before its write", "Let A write"],
+    ["Let A write", "Go back and fence writes"],
+    ["Go back and fence writes", "Let A write earlier"],
+    ["Let A write earlier", "Go back and fence reads too"],
+    ["Go back and fence reads too", "write was refused"],
+  ],
+  etcd: [
+    [null, "deleted at revision"],
+    ["Crash api-2", "Restart api-2"],
+    ["Restart api-2", "Crash api-2"],
+  ],
+  raft: [
+    [null, "committed up to 1"],
+    ["Crash the leader", "leads term 2"],
+    ["Write x=1", "committed up to 3"],
+  ],
+} as const;
+
+/** The parts of the page, and the buttons that a user may be about to press. */
+const ANCHORS = `main [data-panel], main section[aria-label], main section[aria-label] > button:first-child,
+  [aria-label="Shared counter"], [data-menu=try], button[title^=Injects]`;
+
+const boxesOf = (page: Page) =>
+  page.locator(ANCHORS).evaluateAll((all) =>
+    all.flatMap((element) => {
+      const { top, height } = element.getBoundingClientRect();
+      // The page may scroll to a button on a phone, where the playback controls stay at the bottom.
+      const scrolled = element.closest("main [data-kind] > div")?.scrollTop ?? 0;
+      const name = element.getAttribute("aria-label")?.replace(/Play$|Pause$|Votes.*/, "") ?? element.tagName;
+      return height === 0 ? [] : `${name} at ${Math.round(top + scrolled)}`;
+    }),
+  );
+
+/** Calls `check` whenever the exercise has paused after a step. */
+async function playExercise(page: Page, sandbox: keyof typeof EXERCISES, check = async (_text: string) => {}) {
+  await page.goto(`/?sandbox=${sandbox}&autoplay=1`);
+  await expect(leader(page)).toHaveCount(1);
+  const playback = page.getByRole("region", { name: "Playback" });
+  for (const [name, text] of EXERCISES[sandbox]) {
+    if (name !== null) await button(page, name).click();
+    if (name !== null || sandbox === "etcd")
+      await playback.getByRole("combobox").selectOption(sandbox === "raft" ? "1" : "10");
+    // The lock's exercise plays by itself.
+    if (name !== null && sandbox !== "locks") await playback.getByRole("button", { name: "Play" }).click();
+    await expect(page.getByRole("main").getByText(text).first()).toBeAttached();
+    await playback.evaluate((controls) => controls.querySelector<HTMLElement>("[aria-label=Pause]")?.click());
+    await expect(playback.getByRole("button", { name: "Play" })).toBeVisible();
+    await check(text);
+  }
+}
+
+for (const sandbox of ["locks", "etcd", "raft"] as const) {
+  for (const [width, height] of [
+    [1366, 650],
+    [1024, 650],
+    [360, 650],
+  ] as const)
+    test(`${sandbox}: nothing moves or is clipped along the exercise, or in any menu, at ${width}x${height}`, {
+      tag: sandbox === "locks" && width === 360 ? [] : ["@long"],
+    }, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width, height });
+      let first: string[] | undefined;
+      await playExercise(page, sandbox, async (text) => {
+        await expectCleanLayout(page, `${sandbox} ${text}`);
+        first ??= await boxesOf(page);
+        expect.soft(await boxesOf(page), text).toEqual(first);
+        if (width > 900) await expect(page.locator("main [data-look=solid]")).toBeInViewport({ ratio: 1 });
+      });
+      await checkMenus(page, sandbox);
+    });
 
   for (const lang of ["en", "zh-CN"])
     test(
-      `${sandbox} sandbox: clean layout in every panel and dialog (${lang})`,
-      variantOf("locks sandbox: clean layout while paused"),
+      `${sandbox}: clean layout in every panel, menu and dialog (${lang})`,
+      variantOf("locks: nothing moves"),
       async ({ page }) => {
         test.slow();
-        await page.setViewportSize({ width: 1366, height: 700 });
-        await journey(page, async () => undefined);
+        await page.setViewportSize(SIZES[0]!);
+        await playExercise(page, sandbox, (text) =>
+          atEachSize(page, SIZES, () => expectCleanLayout(page, `${sandbox} ${text}`)),
+        );
         if (lang !== "en") await page.getByRole("button", { name: /^中文/ }).click();
         await expect(page.locator("html")).toHaveAttribute("lang", lang);
-        await atEachSize(page, SIZES, () => checkPanels(page, `${sandbox} ${lang}`));
+        await atEachSize(page, SIZES, async () => {
+          await checkMenus(page, sandbox);
+          await checkPanels(page, `${sandbox} ${lang}`);
+        });
       },
     );
 }
@@ -124,15 +144,20 @@ test("the etcd sandbox's More menu is on screen, with its first and last entries
   });
 });
 
-async function checkMenu(page: Page, opener: Locator, sandbox: string): Promise<void> {
+async function checkMenus(page: Page, sandbox: string): Promise<void> {
   const menu = page.getByRole("menu");
-  // A left click on a server would crash it.
-  const isServer = /^n\d/.test((await opener.getAttribute("aria-label")) ?? "");
-  await opener.click({ button: isServer ? "right" : "left" });
-  await expect(menu).toBeVisible();
-  await expectCleanLayout(page, `${sandbox} menu ${await menu.getAttribute("aria-label")}`);
-  await page.keyboard.press("Escape");
-  await expect(menu).toBeHidden();
+  // The member under the pointer shows one more opener.
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+  for (const opener of await page.locator("main [aria-haspopup=menu]").filter({ visible: true }).all()) {
+    // A left click on a server would crash it.
+    const isServer = /^n\d/.test((await opener.getAttribute("aria-label")) ?? "");
+    await opener.click({ button: isServer ? "right" : "left" });
+    await expect(menu).toBeVisible();
+    await expectCleanLayout(page, `${sandbox} menu ${await menu.getAttribute("aria-label")}`);
+    await page.keyboard.press("Escape");
+    await expect(menu).toBeHidden();
+  }
 }
 
 async function checkPanels(page: Page, name: string): Promise<void> {

@@ -2,9 +2,9 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import { sample, shape } from "../../engine/harness/own-locks/samples.ts";
 import { shareLink } from "../cluster.ts";
-import { expect, test } from "../harness.ts";
+import { expect, press, test } from "../harness.ts";
 import { variantOf } from "../tiers.ts";
-import { editor, openEditor, press, replaceText, SEARCH, verdicts } from "./editor.ts";
+import { editor, openEditor, replaceText, SEARCH, verdicts } from "./editor.ts";
 
 test("a sound lock has only limits, and a mistake has its line and remedy in both languages", async ({ page }) => {
   test.slow();

@@ -4,9 +4,9 @@ import type { Page } from "@playwright/test";
 import { sample } from "../../engine/harness/own-locks/samples.ts";
 import { download } from "../annotate/editor.ts";
 import { shareLink } from "../cluster.ts";
-import { expect, test } from "../harness.ts";
+import { expect, press, test } from "../harness.ts";
 import { scratchFolder } from "../installed.ts";
-import { dropFile, editor, openEditor, press, replaceText, status } from "./editor.ts";
+import { dropFile, editor, openEditor, replaceText, status } from "./editor.ts";
 
 test.slow();
 

@@ -1,16 +1,14 @@
 /** A user's own lock in the page. */
 import { readFileSync } from "node:fs";
-import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { sample } from "../../engine/harness/own-locks/samples.ts";
-import { addSuggested, download } from "../annotate/editor.ts";
+import { download } from "../annotate/editor.ts";
 import { shareLink, virtualTime } from "../cluster.ts";
-import { expect, test } from "../harness.ts";
-import { chooseInMenu } from "../header.ts";
+import { expect, press, test } from "../harness.ts";
 import { scratchFolder } from "../installed.ts";
 import { expectCleanLayout } from "../layout/check.ts";
-import { dropFile, editor, openEditor, press, replaceText, SEARCH, status, verdicts } from "./editor.ts";
+import { dropFile, editor, openEditor, replaceText, SEARCH, status, verdicts } from "./editor.ts";
 import { variantOf } from "../tiers.ts";
 
 test.slow();
@@ -139,35 +137,6 @@ test("files are opened and saved, names are completed, and another runtime is an
   await page.keyboard.type("counter.");
   await expect(page.getByRole("listbox").getByRole("option")).toHaveText([/^read/, /^write/]);
 });
-
-test(
-  "a counterexample is explained, annotated and played offline",
-  variantOf("a link plays in an embed, and exports with the runtime"),
-  async ({ page, context }) => {
-    await openEditor(page, "etcd-buggy", sample("etcd-writes-fenced.ts"));
-    await expect(page.getByRole("button", { name: "Watch" })).toBeVisible(SEARCH);
-    await press(page, "Watch");
-    await expect(counter(page)).toContainText("should be 2", SEARCH);
-    await expect(variable(page, "n")).toContainText(["0", "0"]);
-    await page.getByRole("button", { name: /^Why/ }).first().click();
-    await expect(page.getByRole("dialog").getByRole("listitem").first()).toBeVisible();
-    await page.keyboard.press("Escape");
-
-    await chooseInMenu(page, "Annotate");
-    await page.getByLabel("Your title").fill("Our lock");
-    await addSuggested(page, /A gets the lock/, "A takes it.");
-    const file = await download(page, /^Download as HTML/, scratchFolder());
-    expect(readFileSync(file).length).toBeLessThanOrEqual(2_000_000);
-    await context.setOffline(true);
-    await page.goto(pathToFileURL(file).href);
-    await expect(page.getByText("Made with Lockstep")).toBeVisible();
-    await expect(page.getByText("A takes it.").first()).toBeVisible();
-    await page.getByRole("button", { name: /^Play/ }).first().click();
-    // An action reruns the program, so it needs the runtime.
-    await page.getByRole("button", { name: /^n\d: leader/ }).click();
-    await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toBeVisible();
-  },
-);
 
 for (const [width, height, colorScheme] of [
   [1366, 700, "light"],

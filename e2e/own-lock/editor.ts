@@ -15,8 +15,6 @@ export const MODULE = /```js\n([^]*?)```/.exec(GUIDE)?.[1] ?? "";
 export const editor = (page: Page): Locator => page.getByRole("textbox", { name: /^Lock program/ });
 export const verdicts = (page: Page): Locator => page.getByRole("region", { name: "Verdicts" });
 export const status = (page: Page): Locator => page.locator("[data-panel=code] > output");
-export const press = (page: Page, name: string | RegExp): Promise<void> =>
-  page.getByRole("button", { name, exact: true }).click();
 
 export async function openEditor(page: Page, startingPoint: string, text?: string): Promise<void> {
   await page.goto(`/?sandbox=locks&edit=${startingPoint}`);

@@ -3,8 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
 import { shareLink } from "../cluster.ts";
+import { press } from "../harness.ts";
 import { expect, test } from "../installed.ts";
-import { editor, MODULE, openEditor, press, SEARCH, status } from "./editor.ts";
+import { editor, MODULE, openEditor, SEARCH, status } from "./editor.ts";
 
 test("a draft follows its module, an edited driver stays, and a link carries both", async ({ page }) => {
   test.slow();

@@ -6,9 +6,10 @@ import { mergeTests, type Page } from "@playwright/test";
 import { download } from "../annotate/editor.ts";
 import { hashIn, jsonIn, shareLink } from "../cluster.ts";
 import { test as withHosts } from "../embed/host.ts";
+import { press } from "../harness.ts";
 import { chooseInMenu } from "../header.ts";
 import { expect, test as withPackage } from "../installed.ts";
-import { dropFile, editor, MODULE, openEditor, press, SEARCH, status, verdicts } from "./editor.ts";
+import { dropFile, editor, MODULE, openEditor, SEARCH, status, verdicts } from "./editor.ts";
 import { variantOf } from "../tiers.ts";
 
 const test = mergeTests(withHosts, withPackage);

@@ -3,14 +3,12 @@ import { readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { gzip } from "pako";
+import { STANDALONE_BYTES_MAX } from "../../app/features/export/standalone-page.ts";
 import type { Manifest } from "../../app/shared/player/manifest.ts";
 import { listFiles, readText } from "../lib/files.ts";
-import { importSource } from "../vite/bundle.ts";
+import { standaloneSizes } from "./standalone-size.ts";
 
 export async function measureBudgets(site: string): Promise<{ line: string; exceeded: boolean }[]> {
-  const { STANDALONE_BYTES_MAX, standaloneSizes }: typeof import("./standalone-size.ts") = await importSource(
-    "scripts/build/standalone-size.ts",
-  );
   /** The lessons share most of their files. */
   const sizes = new Map<string, number>();
   const compressed = (file: string) => {

@@ -29,7 +29,7 @@ export const buildLessons: PagesBuild = async (job, options) => {
   const [{ storyFiles }, site] = await Promise.all([loadPages(), siteInput(job, options)]);
   const { lessons } = readLearnInput(job.folderOf("learn-input"));
   // The development server has no chunks.
-  const preloads = options.devIndex === undefined ? await readPreloads(job, site.index) : undefined;
+  const preloads = options.devIndex === undefined ? readPreloads(job, site.index) : undefined;
   const head = preloads && (await bundleScript("app/pages/story/head.ts"));
   // The image is requested before the scripts, which would take all of the browser's connections.
   const index = head === undefined ? site.index : withScriptBefore(site.index, head, '<script type="module"');

@@ -1,8 +1,8 @@
 /** The site's `examples/`. In their sources, `PASTE kind story` marks where a writer pastes the Embed dialog's snippet. */
 import { basename, join } from "node:path";
+import { snippetFor } from "../../app/features/share/embed/snippets.ts";
 import { UserError } from "../../bin/errors.mjs";
 import { readText, ROOT, write } from "../lib/files.ts";
-import { importSource } from "../vite/bundle.ts";
 import { recordPackage } from "./notices.ts";
 import { readReplays } from "./stories.ts";
 import type { Job } from "./targets.ts";
@@ -11,7 +11,7 @@ import type { Job } from "./targets.ts";
 const SITE = "https://site.invalid/";
 
 export async function buildExamples(job: Job) {
-  const { source, save } = await exampleFiles(job);
+  const { source, save } = exampleFiles(job);
   for (const path of [
     "index.html",
     "page.css",
@@ -27,13 +27,10 @@ export async function buildExamples(job: Job) {
     save(`deck/reveal/${basename(path)}`, readText(reveal, path));
 }
 
-export async function exampleFiles({
-  files,
-  folderOf,
-}: Job): Promise<{ source: (path: string) => string; save: (path: string, text: string) => void }> {
-  const { snippetFor }: typeof import("../../app/features/share/embed/snippets.ts") = await importSource(
-    "app/features/share/embed/snippets.ts",
-  );
+export function exampleFiles({ files, folderOf }: Job): {
+  source: (path: string) => string;
+  save: (path: string, text: string) => void;
+} {
   const titles = new Map(readReplays(folderOf("replays")).map(({ story }) => [story.id, story.script.title[0]]));
   return {
     source: (path) =>

@@ -2,16 +2,16 @@
 import { join } from "node:path";
 import { write } from "../lib/files.ts";
 import { packedText } from "../lib/packed-text.ts";
-import { bundle, importSource } from "../vite/bundle.ts";
+import { bundle } from "../vite/bundle.ts";
 import { onlySystem } from "../vite/systems.ts";
 import { withoutConsole } from "../vite/workers.ts";
+import { LESSON_NEEDS } from "./lesson-needs.ts";
 import type { Job } from "./targets.ts";
 
 export async function buildLessonEngines({ files }: Job) {
-  const { LESSON_NEEDS }: typeof import("./lesson-needs.ts") = await importSource("scripts/build/lesson-needs.ts");
   for (const name of new Set(LESSON_NEEDS.flatMap(({ engine }) => engine ?? []))) {
     const [system = "", extra] = name.split("-");
-    const plugins = [await onlySystem(system), ...(extra === "console" ? [] : [withoutConsole])];
+    const plugins = [onlySystem(system), ...(extra === "console" ? [] : [withoutConsole])];
     const { code } = await bundle("engine/worker/program-story.ts", "browser", { plugins });
     write(join(files, `engines/${name}.js`), `export default ${packedText(code)};`);
   }

@@ -54,9 +54,9 @@ export const buildPlayer: PageBuild = async (job, releases) => {
   await viteBuild(baseConfig("frame", releases), {
     mode: "single",
     plugins: [
-      await bundledStories([...readReplays(folderOf("replays")), ...readSliders(job)]),
+      bundledStories([...readReplays(folderOf("replays")), ...readSliders(job)]),
       cases(outcomes),
-      await optionalSystems(),
+      optionalSystems(),
       playerPages({
         lessons: outcomes.flatMap((one) => ("script" in one ? one.id : [])),
         cases: outcomes.flatMap((one) => ("script" in one ? [] : one.id)),

@@ -1,11 +1,15 @@
 /** A page would ask for the files of its route or its lesson only after its own have run. So its head names them. */
 import type { Manifest } from "vite";
 import type { HeadData } from "../../app/pages/home/head.ts";
+import { windowsToDraw } from "../../app/pages/home/still/drawn-windows.ts";
+import { isStillName } from "../../app/pages/home/still/windows.ts";
 import type { Preloads } from "../../app/pages/learn/pages.tsx";
+import { storyPath } from "../../app/shared/url/site.ts";
 import { digest } from "../lib/files.ts";
-import { bundleScript, importSource } from "../vite/bundle.ts";
+import { bundleScript } from "../vite/bundle.ts";
 import { withScriptBefore } from "../vite/policy.ts";
 import { LAYER_VIEWS, replayQuery } from "../vite/story-data.ts";
+import { LESSON_NEEDS } from "./lesson-needs.ts";
 import { hashSources } from "./sources.ts";
 
 /** A story's page shares this chunk with index.html, so the manifest has only its file's name. */
@@ -26,9 +30,6 @@ const PRELOAD_TAG = /\s*<link rel="modulepreload"[^>]*href="([^"]+)">/g;
 
 /** Hands the requests for scripts to `app/pages/home/head.ts`, and tells it the files of each route. */
 export async function withPreloads(index: string, manifest: Manifest): Promise<{ html: string; data: HeadData }> {
-  const { isStillName, windowsToDraw }: typeof import("./stills/format.ts") = await importSource(
-    "scripts/build/stills/format.ts",
-  );
   const version = digest(JSON.stringify([manifest, hashSources(["app/pages/home", "scripts/build"])])).slice(0, 8);
   const openings = Object.entries(WORKERS).map(([name, worker]) => {
     const files = name === "home" ? [] : filesBeyond(index, manifest, [`app/pages/home/first/${name}.ts`]);
@@ -40,7 +41,7 @@ export async function withPreloads(index: string, manifest: Manifest): Promise<{
   });
   const story = { files: filesBeyond(index, manifest, [STORY_CHUNK]) };
   const data = {
-    lessons: await lessonTable(index + story.files.join(), manifest),
+    lessons: lessonTable(index + story.files.join(), manifest),
     scripts: [...index.matchAll(PRELOAD_TAG)].map(([, href = ""]) => href),
     routes: { ...Object.fromEntries(openings), story },
   };
@@ -52,15 +53,12 @@ export async function withPreloads(index: string, manifest: Manifest): Promise<{
   return { html: withScriptBefore(bare, await bundleScript("app/pages/home/head.ts"), sheet), data };
 }
 
-const loadNeeds = (): Promise<typeof import("./lesson-needs.ts")> => importSource("scripts/build/lesson-needs.ts");
-
 /** A page's own scripts contain the drawing. */
 const stagesOf = (layers: readonly (keyof typeof LAYER_VIEWS)[]): string[] =>
   layers.flatMap((name) => (name === "drawing" ? [] : LAYER_VIEWS[name]));
 
 /** @param page names the files that are loaded anyway */
-async function lessonTable(page: string, manifest: Manifest): Promise<HeadData["lessons"]> {
-  const { LESSON_NEEDS } = await loadNeeds();
+function lessonTable(page: string, manifest: Manifest): HeadData["lessons"] {
   const stages = LESSON_NEEDS.map(({ layers }) => filesBeyond(page, manifest, stagesOf(layers)));
   const files = [...new Set(stages.flat())];
   const rows = LESSON_NEEDS.map(({ id, engine }, i) => [
@@ -72,14 +70,11 @@ async function lessonTable(page: string, manifest: Manifest): Promise<HeadData["
 
 /**
  * The replay, the stages and the words that each lesson's first picture waits for, and its engine. The page's own
- * scripts
- * are named again, because only a link says when its file has arrived.
+ * scripts are named again, because only a link says when its file has arrived.
  *
  * @returns by the path of the lesson's page
  */
-export async function lessonPreloads(template: string, manifest: Manifest): Promise<Map<string, Preloads>> {
-  const { LESSON_NEEDS } = await loadNeeds();
-  const { storyPath }: typeof import("../../app/shared/url/site.ts") = await importSource("app/shared/url/site.ts");
+export function lessonPreloads(template: string, manifest: Manifest): Map<string, Preloads> {
   const query = replayQuery();
   const own = template.match(/(?<=<script type="module"[^>]* src="\.\/)[^"]+/g) ?? [];
   return new Map(

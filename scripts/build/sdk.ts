@@ -3,19 +3,18 @@
  * package's exports.
  */
 import { join } from "node:path";
+import { playerFileOf, SCRIPTS_PATH } from "../../app/shared/player/files.ts";
 import { UserError } from "../../bin/errors.mjs";
+import { CommandSchema } from "../../engine/sim/commands/schema.ts";
 import { ROOT, write } from "../lib/files.ts";
 import { runPackage, TOOLS } from "../lib/process.ts";
-import { bundleScript, importSource } from "../vite/bundle.ts";
+import { bundleScript } from "../vite/bundle.ts";
 import { SMALLEST_GIF } from "./hosting.ts";
 import type { Job } from "./targets.ts";
 
 const MODULES = ["protocol", "failures", "embed", "element", "slide", "reveal", "react"];
 
 export async function buildSdk({ files }: Job) {
-  const { playerFileOf, SCRIPTS_PATH }: typeof import("./player-format.ts") = await importSource(
-    "scripts/build/player-format.ts",
-  );
   const scripts = Object.entries({
     "lockstep.js": Buffer.from(await classic("app/sdk/script.ts")),
     "lockstep-reveal.js": Buffer.from(await classic("app/sdk/reveal-script.ts")),
@@ -42,10 +41,9 @@ async function writeModules(folder: string) {
     output: "keep",
   });
   if (code !== 0) throw new UserError(output);
-  const { CommandSchema } = await importSource("engine/sim/commands/schema.ts");
   write(
     join(folder, "command.d.ts"),
-    `export type StageCommand =\n  ${CommandSchema.options.map(typeOf).join("\n  | ")};\n`,
+    `export type StageCommand =\n  ${(CommandSchema as unknown as Schema).options.map(typeOf).join("\n  | ")};\n`,
   );
 }
 

@@ -20,7 +20,7 @@ export async function installTools({ out }: Job) {
 }
 
 export async function buildToolExamples(job: Job) {
-  const { source, save } = await exampleFiles(job);
+  const { source, save } = exampleFiles(job);
   const project = join(job.out, "project");
   write(join(project, "tools.mjs"), 'export { evaluate } from "@mdx-js/mdx"; export { build } from "vitepress";');
   symlinkSync(join(job.folderOf("example-tools"), "node_modules"), join(project, "node_modules"), "junction");

@@ -72,7 +72,7 @@ export async function bundleScript(entry: string) {
   return (await bundle(entry, "browser")).code;
 }
 
-/** Imports project source that Node cannot load by itself: TypeScript, JSX and CSS. */
+/** Imports source with JSX or CSS, which Node cannot load. Unlike Node, it also sees changes since the last import. */
 export async function importSource(entry: string) {
   const file = join(ROOT, ".tmp", `${randomUUID()}.mjs`);
   write(file, (await bundle(entry, "node", { shipped: false })).code);

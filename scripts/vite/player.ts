@@ -5,11 +5,20 @@
 import { deflateRawSync } from "node:zlib";
 import { deflateAsync } from "@gfx/zopfli";
 import type { Plugin, Rolldown } from "vite";
-import type { Chunk, Manifest, Packed } from "../../app/shared/player/manifest.ts";
+import { blockPath, MANIFEST_PATH, playerFileOf } from "../../app/shared/player/files.ts";
+import {
+  blocksOf,
+  type Chunk,
+  chunksFor,
+  isGuest,
+  type Manifest,
+  type Packed,
+} from "../../app/shared/player/manifest.ts";
+import { playerPage } from "../../app/shared/player/page.ts";
 import { noticesByPackage } from "../build/notices.ts";
 import { inlineIcon } from "../build/icon.ts";
 import { digest, readText, ROOT } from "../lib/files.ts";
-import { bundle, importSource } from "./bundle.ts";
+import { bundle } from "./bundle.ts";
 import { guestPartOf, withBundledModules } from "./guest.ts";
 import { afterCharset, policyOf, sourceHash } from "./policy.ts";
 import { LAYER_VIEWS } from "./story-data.ts";
@@ -95,15 +104,11 @@ export function playerPages(posters: Posters): Plugin {
   };
 }
 
-const loadFormat = (): Promise<typeof import("../build/player-format.ts")> =>
-  importSource("scripts/build/player-format.ts");
-
 async function filesOf(
   manifest: Manifest,
   packed: ReadonlyMap<string, Packed>,
   { lessons, cases }: Posters,
 ): Promise<[path: string, content: string][]> {
-  const { blockPath, blocksOf, chunksFor, isGuest, MANIFEST_PATH, playerFileOf, playerPage } = await loadFormat();
   const options = { chunks: chunksFor(manifest, () => true), noscript: withoutScripts([...lessons, ...cases]) };
   const builtIn = blocksOf(
     manifest,

@@ -1,6 +1,6 @@
 /** Virtual modules with the results of running the stories at build time. */
 import type { Plugin } from "vite";
-import type { Layers } from "../../app/views/story/layers.ts";
+import { allLayersOf, type Layers } from "../../app/views/story/layers.ts";
 import type { RunOutcome } from "../../engine/outcomes.ts";
 import type { ScriptedStory } from "../../engine/story/story.ts";
 import { replayFolder } from "../build/replay-folder.ts";
@@ -17,8 +17,7 @@ export const replayQuery = () => `?${hashSources(["engine"])}`;
  * `virtual:stories` lists the stories that have scenes. Their replays are imported from the site's `replays/`, so the
  * page can be built without running them. `virtual:stories/topics` has their topics, which the first paint does not
  * need, and `virtual:stories/controls` lists the sliders. `virtual:stories-engines` loads the lessons' small engines
- * from
- * the site's `engines/`. `virtual:stories/opening/NAME` is a page's first moment, and
+ * from the site's `engines/`. `virtual:stories/opening/NAME` is a page's first moment, and
  * `virtual:stories/first-words` has the words that those moments show.
  */
 export function narratedStories(): Plugin {
@@ -63,9 +62,7 @@ export const LAYER_VIEWS: Readonly<Record<Layers, string>> = {
  * `virtual:stories` for the player, with each replay as a chunk. That chunk imports the story's stage, so both are
  * downloaded at once. In a standalone file the list has only that file's story.
  */
-export async function bundledStories(replays: readonly BuiltReplay[]) {
-  const { allLayersOf }: typeof import("../../app/views/story/layers.ts") =
-    await importSource("app/views/story/layers.ts");
+export function bundledStories(replays: readonly BuiltReplay[]) {
   const moduleOf = (replay: (typeof replays)[number]) => {
     const stages = allLayersOf(replay.story).map((layers) => `export * from "/${LAYER_VIEWS[layers]}";`);
     return `${stages.join("")}export default ${literal(replay)};`;

@@ -5,9 +5,10 @@
  */
 import { join } from "node:path";
 import { normalizePath, type Plugin } from "vite";
+import { FOUND as LOCKS } from "../../engine/labs/generated/lock.ts";
+import { BACKING_SYSTEMS, SYSTEM_NAMES } from "../../engine/systems/all/about.ts";
 import { ROOT } from "../lib/files.ts";
 import { type IndexEntry, lockIndexes } from "../lib/lock-index.ts";
-import { importSource } from "./bundle.ts";
 
 /** Its path is relative to the repository. Without a system, it is in every copy of the player. */
 type Entry = IndexEntry & { system: string | undefined };
@@ -26,8 +27,8 @@ export const WORKER_ENTRY = sourceId("engine/worker/program-systems.ts");
 export const systemOfModule = (id: string): string | undefined =>
   id.startsWith(PREFIX) ? id.split("-")[1] : undefined;
 
-export async function optionalSystems(): Promise<Plugin> {
-  const registries = await findRegistries();
+export function optionalSystems(): Plugin {
+  const registries = findRegistries();
   const chunks = new Map(registries.flatMap(chunksOf));
   const modules = new Map(chunks);
   for (const registry of registries) modules.set(sourceId(registry.file), moduleOf(registry));
@@ -49,20 +50,17 @@ export async function optionalSystems(): Promise<Plugin> {
 }
 
 /** Leaves one system in the tables of a bundle. */
-export async function onlySystem(kept: string): Promise<Plugin> {
+export function onlySystem(kept: string): Plugin {
   const keep = (entry: Entry): Entry[] => ((entry.system ?? kept) === kept ? [{ ...entry, system: undefined }] : []);
   const modules = new Map<string, string>();
-  for (const registry of await findRegistries()) {
+  for (const registry of findRegistries()) {
     const tables = Object.entries(registry.tables).map(([table, entries]) => [table, entries.flatMap(keep)]);
     modules.set(sourceId(registry.file), moduleOf({ ...registry, tables: Object.fromEntries(tables) }));
   }
   return { name: "only-system", enforce: "pre", load: (id) => modules.get(id) };
 }
 
-async function findRegistries(): Promise<Registry[]> {
-  const { BACKING_SYSTEMS, LOCKS, SYSTEM_NAMES }: typeof import("../build/system-names.ts") = await importSource(
-    "scripts/build/system-names.ts",
-  );
+function findRegistries(): Registry[] {
   const systemOfLock = new Map(Object.entries(LOCKS).map(([folder, { system }]) => [folder, system]));
   const server = (key: string): Entry => ({
     key,

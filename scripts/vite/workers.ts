@@ -14,9 +14,9 @@ export const withoutConsole: Plugin = {
     id === CONSOLE ? 'export function Console() { throw new Error("This worker has no console."); }' : undefined,
 };
 
-async function recipeOf(name: string): Promise<{ entry: string; plugins: Plugin[] }> {
-  if (name === "program-etcd") return { entry: name, plugins: [await onlySystem("etcd"), withoutConsole] };
-  if (name === "program-etcd-console") return { entry: "program-etcd", plugins: [await onlySystem("etcd")] };
+function recipeOf(name: string): { entry: string; plugins: Plugin[] } {
+  if (name === "program-etcd") return { entry: name, plugins: [onlySystem("etcd"), withoutConsole] };
+  if (name === "program-etcd-console") return { entry: "program-etcd", plugins: [onlySystem("etcd")] };
   return { entry: name, plugins: [] };
 }
 
@@ -26,7 +26,7 @@ async function recipeOf(name: string): Promise<{ entry: string; plugins: Plugin[
  */
 export function workers(): Plugin {
   return virtualModule("worker", async function (id) {
-    const { entry, plugins } = await recipeOf(id.slice(PREFIX.length));
+    const { entry, plugins } = recipeOf(id.slice(PREFIX.length));
     const { code, moduleIds } = await bundle(`engine/worker/${entry}.ts`, "browser", { plugins });
     for (const file of moduleIds) if (!file.startsWith("\0")) this.addWatchFile(file);
     return `export default ${JSON.stringify(code)};`;

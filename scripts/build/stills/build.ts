@@ -4,25 +4,19 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { deflateRawSync } from "node:zlib";
 import type { HeadData } from "../../../app/pages/home/head.ts";
+import { sliced, stillPath } from "../../../app/pages/home/still/file.ts";
 import type { Stills } from "../../../app/pages/home/still/load.ts";
+import { placeIn } from "../../../app/pages/home/still/room.ts";
+import { differsOnlyInLengths, makeStretchy } from "../../../app/pages/home/still/stretch.ts";
+import { nearestWindow } from "../../../app/pages/home/still/windows.ts";
+import { CLEARANCE } from "../../../app/views/live/stack/picture/measures.ts";
 import type { Room } from "../../../app/views/stage/stack/picture/layout.ts";
 import { readJson, readText, write } from "../../lib/files.ts";
-import { importSource } from "../../vite/bundle.ts";
 import type { Job } from "../targets.ts";
 import type { Screen } from "./browser.ts";
 import type { Visit } from "./page.ts";
 
 type Draw = (window: Room) => Promise<string>;
-
-const {
-  CLEARANCE,
-  differsOnlyInLengths,
-  makeStretchy,
-  nearestWindow,
-  placeIn,
-  sliced,
-  stillPath,
-}: typeof import("./format.ts") = await importSource("scripts/build/stills/format.ts");
 
 const QUERIES = { home: "", raft: "&sandbox=raft", "etcd-stack": "&sandbox=etcd&stack" };
 const LANGS = ["en", "zh-CN"] as const;
