@@ -5,7 +5,7 @@
 import type { KnipConfig } from "knip";
 
 /** The code that exists for the tests. */
-const FOR_TESTS = ["{e2e,engine/harness,scripts/test,scripts/check/work}/**", "**/{testing,*.test}.*"];
+const FOR_TESTS = ["{e2e,scripts/test,scripts/check/work}/**", "**/{testing,*.test}.*"];
 
 export default (({ production }) => ({
   entry: [
@@ -21,17 +21,17 @@ export default (({ production }) => ({
     "engine/guest/inside/{main,grpc}.ts!",
     "engine/guest/inside/{extras,node,pg}/*!",
     "app/cli/*/{command,worker}.ts!",
-    "engine/harness/main.ts!",
-    "engine/harness/bench/{engine,own-memory,scaling}-program.ts!",
-    "engine/harness/mutants/*trial.ts!",
+    "scripts/test/harness.ts!",
+    "scripts/bench/{engine,own-memory,scaling}-program.ts!",
+    "e2e/mutants/*trial.ts!",
     "scripts/*.{ts,mjs}!",
     "vite.config.ts!",
     "scripts/build/{job,stills/page,story-data,page-data}.ts!",
     "scripts/test/vitest-reporter.ts!",
     "scripts/**/*.test.ts",
     // Started as separate programs, or kept as they were released.
-    "e2e/gateway/etcd3.ts",
-    "e2e/links/page-facts.mjs",
+    "e2e/browser/gateway/etcd3.ts",
+    "e2e/stored/page-facts.mjs",
     // Public: the package's exports.
     "bin/{lockstep,driver,etcd,lab}.mjs!",
     "app/sdk/*.ts!",

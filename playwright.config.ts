@@ -43,5 +43,5 @@ export default defineConfig({
       ],
     },
   },
-  globalSetup: "./e2e/site.ts",
+  globalSetup: "./e2e/browser/site.ts",
 });

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { normalizePath } from "vite";
 import { defineConfig } from "vitest/config";
 import { ROOT } from "./scripts/lib/files.ts";
@@ -7,8 +6,8 @@ import { V8_FLAGS } from "./scripts/lib/v8-flags.ts";
 
 indexLocks();
 
-const ENGINE = RegExp.escape(normalizePath(join(ROOT, "engine/")));
-const ENGINE_SOURCE = new RegExp(`^${ENGINE}(?!.*\\.test\\.ts$).*\\.ts$`);
+const FOLDERS = `${RegExp.escape(normalizePath(ROOT))}(?:engine|e2e/(?:conformance|golden|mutants))/`;
+const ENGINE_SOURCE = new RegExp(`^${FOLDERS}(?!.*\\.test\\.ts$).*\\.ts$`);
 /**
  * Vitest would transform the engine in every run, and turn each import into a getter, so in `vitest run` Node loads it.
  * Watch mode sees only the modules that Vitest has loaded.
@@ -20,7 +19,7 @@ const TOOLING = ["scripts/check/{tutorials,guards}.test.ts", "scripts/test/runne
 const SLOW = ["{app,e2e,engine,scripts}/**/*.slow.test.{ts,tsx}"];
 /** Each of these is a stage of its own. */
 const SWEEPS = [
-  "e2e/narration/narration.test.ts",
+  "e2e/contracts/narration/narration.test.ts",
   "engine/guest/{real-ioredis,real-pg,samples,variants}.test.ts",
   "engine/verify/search/{cases,report-cards}.test.ts",
 ];

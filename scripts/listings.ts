@@ -7,7 +7,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { dirname, join, relative } from "node:path";
 import { argv } from "node:process";
 import { exitWith, UserError } from "../bin/errors.mjs";
-import { readListings } from "../engine/harness/listing-files.ts";
+import { readListings } from "../e2e/fixtures/listing-files.ts";
 import { hasResource } from "../engine/labs/catalog.ts";
 import { withCounterLines } from "../engine/labs/listings/counter.ts";
 import { shownLines } from "../engine/labs/listings/lines.ts";

@@ -4,7 +4,7 @@
  * A new note, rule or refusal needs only its key: `note.<what>`, `rule.<rule>` or `refusal.<rule>`. A rule may add a
  * `.plain` key, which is used when its parameters are unknown.
  */
-import { commandStrings, type NeededKey } from "../../engine/strings.ts";
+import { commandStrings, type NeededKey } from "../../engine/api/strings.ts";
 import { enSystems } from "../../engine/systems/all/en.ts";
 import { enFirst } from "./en-first.ts";
 import { enLabNotes } from "./en-lab-notes.ts";

@@ -1,5 +1,5 @@
 /** How a feature declares its UI strings. They are bundled with the feature's own code. */
-import type { Localized } from "../../engine/replay.ts";
+import type { Localized } from "../../engine/api/replay.ts";
 import type { Lang } from "./lang.ts";
 
 export type Messages<Strings> = Readonly<Record<Lang, Strings>>;

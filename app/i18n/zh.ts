@@ -1,5 +1,5 @@
 /** The Simplified Chinese dictionary. It uses the standard terms: 任期, 选举, 领导者, 候选者, 跟随者, 日志条目, 提交, 应用, 心跳. */
-import { commandStrings } from "../../engine/strings.ts";
+import { commandStrings } from "../../engine/api/strings.ts";
 import { zhSystems } from "../../engine/systems/all/zh.ts";
 import type { Dictionary } from "./dictionary.ts";
 import { zhLabNotes } from "./zh-lab-notes.ts";

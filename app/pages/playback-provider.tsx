@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback } from "react";
-import type { Question } from "../../engine/explain.ts";
+import type { Question } from "../../engine/api/explain.ts";
 import { askWhy } from "../features/why/ask.ts";
 import type { Playback } from "../playback/playback.ts";
 import { PlaybackContext } from "../playback/use.ts";

@@ -1,6 +1,6 @@
 /** The part of `Playback` that creates and compares branches: runs that share their past with the current one. */
 import type { Both, Branch, Branches, Command, Micros, RunRecording } from "../../engine/index.ts";
-import type { Localized } from "../../engine/replay.ts";
+import type { Localized } from "../../engine/api/replay.ts";
 
 export interface Branching {
   /** The "What if" branches that are worth offering at the current position. */

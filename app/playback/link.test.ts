@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { LINK_LIMITS, SECOND } from "../../engine/index.ts";
-import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
+import { cluster, N1 } from "../../engine/run/cases/case.ts";
 import { decodeLink } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";
 import { withMarks } from "./link.ts";

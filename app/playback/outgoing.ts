@@ -2,7 +2,7 @@
  * A run as it leaves the page. Every link, file, image and trace is made from an `OutgoingRun`, so all of them have the same
  * moment and the same masks. Loaded when a run is first shared.
  */
-import type { Annotation } from "../../engine/annotate.ts";
+import type { Annotation } from "../../engine/api/narration.ts";
 import {
   type MaskProblem,
   maskProblemText,
@@ -12,7 +12,7 @@ import {
   SECOND,
   type SecretSource,
 } from "../../engine/index.ts";
-import { layOut, type Replay, type TimeSpan } from "../../engine/replay.ts";
+import { layOut, type Replay, type TimeSpan } from "../../engine/api/replay.ts";
 import type { LinkResult, SharedRun } from "../shared/link/link.ts";
 import { computeOnWorker } from "./engine/loader.ts";
 import { bundleOfRun, wholeRecording } from "./own-story.ts";

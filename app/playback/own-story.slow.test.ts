@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { CORPUS } from "../../e2e/links/corpus.ts";
-import type { Annotation } from "../../engine/annotate.ts";
+import { CORPUS } from "../../e2e/stored/corpus.ts";
+import type { Annotation } from "../../engine/api/narration.ts";
 import { inMicros, type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
-import { layOut } from "../../engine/replay.ts";
+import { layOut } from "../../engine/api/replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink, type LinkResult } from "../shared/link/link.ts";
 import { encodeFile } from "../shared/link/run-file.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { Annotation } from "../../engine/annotate.ts";
+import type { Annotation } from "../../engine/api/narration.ts";
 import { ENGINE_VERSION, SECOND } from "../../engine/index.ts";
-import { labOf } from "../../engine/labs/stories/parts.ts";
-import { cluster, N1 } from "../../engine/scenario/stories/story.ts";
+import { labOf } from "../../engine/labs/cases/parts.ts";
+import { cluster, N1 } from "../../engine/run/cases/case.ts";
 import { ETCD } from "../../engine/story/scripts/etcd/parts.ts";
 import { labPlot } from "../../engine/story/scripts/locks/parts.ts";
 import { encodeLink } from "../shared/link/link.ts";

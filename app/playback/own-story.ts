@@ -9,9 +9,9 @@ import {
   recordedPlot,
   withTimes,
   withValidLabels,
-} from "../../engine/annotate.ts";
+} from "../../engine/api/narration.ts";
 import { FILE_LIMITS, type Micros, type RunRecording } from "../../engine/index.ts";
-import { plotOf } from "../../engine/replay.ts";
+import { plotOf } from "../../engine/api/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";
 import { decodeFile } from "../shared/link/run-file.ts";
 import { needsApproximateReplay } from "./approximate.ts";

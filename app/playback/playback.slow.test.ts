@@ -1,7 +1,7 @@
 /** The contract of `Playback`. Every test runs on both implementations, for a Raft story and a Redis story. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { type Command, present, type ProcessId, SECOND } from "../../engine/index.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../engine/run/systems.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { recordReplay } from "../../engine/story/record-replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";

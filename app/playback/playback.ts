@@ -3,7 +3,7 @@
  * keyboard shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
  * Times are simulated microseconds since the run began. A page's clock shows them minus `PlaybackPosition.origin`.
  */
-import type { TimedAnnotation } from "../../engine/annotate.ts";
+import type { TimedAnnotation } from "../../engine/api/narration.ts";
 import type {
   Branches,
   Command,
@@ -14,7 +14,7 @@ import type {
   RunRecording,
   StepKind,
 } from "../../engine/index.ts";
-import type { Chapter, Localized, Replay, ScriptedStory, StoryScript, TimeSpan } from "../../engine/replay.ts";
+import type { Chapter, Localized, Replay, ScriptedStory, StoryScript, TimeSpan } from "../../engine/api/replay.ts";
 import type { SharedView } from "../shared/link/link-body.ts";
 import type { Speed } from "../shared/speed.ts";
 import type { Branching } from "./branching.ts";

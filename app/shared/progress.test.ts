@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { inCourseOrder } from "../../engine/outcomes.ts";
+import { inCourseOrder } from "../../engine/api/catalogue.ts";
 import { NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { currentStep, finishedSteps, finishSteps, importProgress, progressFile, savedPredictions } from "./progress.ts";
 

@@ -1,6 +1,6 @@
 /** The steps of the course that this browser has finished, and its predictions. Without storage, there are none. */
 import { decodeText } from "../../engine/index.ts";
-import { stepOfStory } from "../../engine/replay.ts";
+import { stepOfStory } from "../../engine/api/replay.ts";
 import { bytesOf } from "./link/bytes-of.ts";
 import { readStored, writeStored } from "./storage.ts";
 

@@ -1,6 +1,6 @@
-import { ANNOTATION_LIMITS } from "../../engine/annotate.ts";
+import { ANNOTATION_LIMITS } from "../../engine/api/narration.ts";
 import { inMicros, SECOND } from "../../engine/index.ts";
-import { plotOf } from "../../engine/replay.ts";
+import { plotOf } from "../../engine/api/replay.ts";
 import { runTitle } from "./run-title.ts";
 import { currentLang } from "../i18n/store.ts";
 import { storyNamed } from "../playback/live/stories.ts";

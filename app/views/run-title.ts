@@ -1,5 +1,5 @@
 import type { RunSpec } from "../../engine/index.ts";
-import type { Localized } from "../../engine/replay.ts";
+import type { Localized } from "../../engine/api/replay.ts";
 import type { Lang } from "../i18n/lang.ts";
 import { languageOf, loadLang } from "../i18n/language.ts";
 import { defineMessages } from "../i18n/messages.ts";

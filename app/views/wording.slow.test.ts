@@ -1,24 +1,24 @@
 /** Plays runs in which a view could easily say something false, and reads what the views say. */
 import { describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, MS, present, type RunSpec, SECOND } from "../../engine/index.ts";
-import { LAB_CASES, labRunConfig } from "../../engine/lock-labs.ts";
-import { Run } from "../../engine/scenario/run.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { LAB_CASES, labRunConfig } from "../../engine/api/lock-labs.ts";
+import { Run } from "../../engine/run/run.ts";
+import { ALL_SYSTEMS } from "../../engine/run/systems.ts";
 import { ALL_STORIES } from "../../engine/story/catalog.ts";
 import { runPlot } from "../../engine/story/run-plot.ts";
 import { languageOf, loadLang } from "../i18n/language.ts";
 import { SUBJECT_SPECS } from "../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../shared/view/mirror.ts";
 import { accountFor, clusterOf } from "../shared/view/facts.ts";
-import { headline } from "./stage/headline/cluster-status.ts";
-import { lockHeadline } from "./stage/headline/lock-text.ts";
+import { headline } from "./picture/headline/cluster-status.ts";
+import { lockHeadline } from "./picture/headline/lock-text.ts";
 import { fixFor } from "./live/lock/closing-offer.ts";
-import { lockSummarySelector } from "./stage/headline/summary.ts";
+import { lockSummarySelector } from "./picture/headline/summary.ts";
 import { latestNote } from "./live/panels/note-line.tsx";
-import { noteLine } from "./stage/headline/note-text.ts";
+import { noteLine } from "./picture/headline/note-text.ts";
 import { writeStage } from "./live/panels/write-results.tsx";
 import { describeUncommitted } from "./stage/raft/uncommitted.ts";
-import { raftTitle } from "./stage/headline/raft-title.ts";
+import { raftTitle } from "./picture/headline/raft-title.ts";
 
 await loadLang("en");
 const EN = languageOf("en");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { TraceEvent } from "../sim/events.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { ChartBuilder } from "./builder.ts";
 import { isFault } from "../trace/view.ts";
 import { covers, OPEN } from "./chart.ts";

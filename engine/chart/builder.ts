@@ -4,7 +4,7 @@
 import type { Micros } from "../base/units.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
 import { ChartPass } from "./pass.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 
 /** The maximum number of trace events in a chart's detail window, about 40 MB. */
 export const DETAIL_MAX = 600_000;

@@ -6,7 +6,7 @@
  * trace id. Event 0 means none.
  */
 import type { Micros } from "../base/units.ts";
-import type { RunSpec } from "../scenario/config.ts";
+import type { RunSpec } from "../run/config.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TimeSpan } from "../story/track.ts";
 import type { Account } from "../trace/account.ts";

@@ -1,9 +1,9 @@
 /** One replay of a recorded run that collects its chart. The pass can be interrupted, and resumed as the run grows. */
 import type { Micros } from "../base/units.ts";
 import { accountIn, nameOf } from "../systems/all/account.ts";
-import type { RunSpec } from "../scenario/config.ts";
-import { RunExecution } from "../scenario/execution.ts";
-import { NO_LIMIT } from "../scenario/position.ts";
+import type { RunSpec } from "../run/config.ts";
+import { RunExecution } from "../run/execution.ts";
+import { NO_LIMIT } from "../run/position.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { isFault, type Note } from "../trace/view.ts";
@@ -11,7 +11,7 @@ import { bandsOf } from "./bands.ts";
 import { type Chart, type ChartInterval, covers, OPEN } from "./chart.ts";
 import { DetailBuilder } from "./detail.ts";
 import { LaneIndex } from "./lanes.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 
 /** The fold keeps only its latest notes, so it is read often enough that none is dropped. */
 const FOLD_EVERY = 80;

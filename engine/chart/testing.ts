@@ -1,8 +1,8 @@
 /** Test helpers that produce a story's run, its chart and its raw trace. */
 import { assert, present } from "../base/assert.ts";
-import { RunExecution } from "../scenario/execution.ts";
-import { NO_LIMIT } from "../scenario/position.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { RunExecution } from "../run/execution.ts";
+import { NO_LIMIT } from "../run/position.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
 import { runPlot } from "../story/run-plot.ts";

@@ -1,7 +1,7 @@
 /** Exports the trace as JSON Lines or for ShiViz. It does not use the chart, so tests can check a chart against it. */
-import { RunExecution } from "../scenario/execution.ts";
-import { NO_LIMIT } from "../scenario/position.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { RunExecution } from "../run/execution.ts";
+import { NO_LIMIT } from "../run/position.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { DescribeData } from "../systems/contract/describe.ts";
 import type { ChartInterval, ChartRequest } from "./chart.ts";

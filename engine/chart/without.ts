@@ -1,7 +1,7 @@
 /** Charts a run as it would have gone without some of its commands. */
-import { markMessages } from "../scenario/marks.ts";
-import { rerunCommands } from "../scenario/rerun.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { markMessages } from "../run/marks.ts";
+import { rerunCommands } from "../run/rerun.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { DETAIL_MAX } from "./builder.ts";
 import type { Chart, ChartRequest } from "./chart.ts";
 import { ChartPass } from "./pass.ts";

@@ -1,6 +1,6 @@
 /** Stops recording when the run file would exceed its limits. The cluster keeps serving afterwards. */
-import type { HashedPosition, RecordGuard } from "../scenario/record-guard.ts";
-import type { RunLimits } from "../scenario/run-file.ts";
+import type { HashedPosition, RecordGuard } from "../run/record-guard.ts";
+import type { RunLimits } from "../run/run-file.ts";
 import type { Command } from "../sim/command.ts";
 import { RECORD_LIMITS, RecordLimit } from "./record-limit.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { bytesOf } from "../harness/gateway/client.ts";
-import { headless, lease, replayed } from "../harness/gateway/test-session.ts";
+import { bytesOf } from "../../e2e/fixtures/gateway/client.ts";
+import { headless, lease, replayed } from "../../e2e/fixtures/gateway/test-session.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { CODES } from "../systems/etcd/core/api/errors.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";

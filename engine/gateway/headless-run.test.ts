@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { headless, lease, replayed, SPEC } from "../harness/gateway/test-session.ts";
+import { headless, lease, replayed, SPEC } from "../../e2e/fixtures/gateway/test-session.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
-import { FILE_LIMITS, runFileOf } from "../scenario/run-file.ts";
+import { FILE_LIMITS, runFileOf } from "../run/run-file.ts";
 import { vocabulary } from "./faults/grammar.ts";
 
 type Test = Awaited<ReturnType<typeof headless>>;

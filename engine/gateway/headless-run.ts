@@ -1,12 +1,12 @@
 /** A run without a page: a simulation whose fault schedule starts at the first connection, and its recording. */
 import { type Micros, MS, SECOND } from "../base/units.ts";
-import { Checks } from "../check/checks.ts";
-import type { Violation } from "../check/violation.ts";
-import type { RunSpec } from "../scenario/config.ts";
-import type { RunPosition } from "../scenario/position.ts";
-import type { HashedPosition } from "../scenario/record-guard.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import type { RunLimits, RunToShare } from "../scenario/run-file.ts";
+import { Checks } from "../invariants/checks.ts";
+import type { Violation } from "../invariants/violation.ts";
+import type { RunSpec } from "../run/config.ts";
+import type { RunPosition } from "../run/position.ts";
+import type { HashedPosition } from "../run/record-guard.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import type { RunLimits, RunToShare } from "../run/run-file.ts";
 import type { Command, CommandOf, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LinkCondition } from "../sim/network.ts";

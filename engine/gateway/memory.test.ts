@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { bytesOf } from "../harness/gateway/client.ts";
-import { SPEC } from "../harness/gateway/test-session.ts";
-import { showDisks } from "../scenario/disks.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { bytesOf } from "../../e2e/fixtures/gateway/client.ts";
+import { SPEC } from "../../e2e/fixtures/gateway/test-session.ts";
+import { showDisks } from "../run/disks.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { MS } from "../base/units.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { Simulation } from "../verify/simulation.ts";

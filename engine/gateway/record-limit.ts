@@ -1,5 +1,5 @@
 /** Keeps a record within what a run file can hold. */
-import { FILE_LIMITS, type RunLimits } from "../scenario/run-file.ts";
+import { FILE_LIMITS, type RunLimits } from "../run/run-file.ts";
 import type { Command } from "../sim/command.ts";
 
 /** Room for a file's other fields and for the events of the turn that crosses the limit. */

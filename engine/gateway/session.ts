@@ -5,8 +5,8 @@
 import * as v from "valibot";
 import { isEqual } from "../base/share.ts";
 import { type Micros, MS } from "../base/units.ts";
-import { comparePositions } from "../scenario/position.ts";
-import type { Run } from "../scenario/run.ts";
+import { comparePositions } from "../run/position.ts";
+import type { Run } from "../run/run.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { outsideInput } from "../sim/commands/outside.ts";
 import type { TraceEvent } from "../sim/events.ts";

@@ -1,5 +1,5 @@
 /** The run config for external clients: etcd's default timing, with the latencies of a single machine. */
-import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "../run/config.ts";
 import type { EtcdOptions } from "../systems/etcd/about.ts";
 
 /** All members' stores share one heap, so by default etcd's NOSPACE alarm fires before that is full. */

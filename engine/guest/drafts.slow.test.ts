@@ -1,10 +1,10 @@
 /** A draft keeps the module's defaults, passes only what it has tested, and does not depend on spelling. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { pastedModule } from "../harness/own-locks/samples.ts";
+import { pastedModule } from "../../e2e/fixtures/own-locks/samples.ts";
 import { confirmed, guessesIn, joinSource, splitSource } from "../labs/own/driver.ts";
 import { SOURCE_MAX, type Untested } from "../labs/own/source.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { lockFunctionsIn, ownLab, type OwnOptions } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";

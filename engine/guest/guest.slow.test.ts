@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { sample } from "../harness/own-locks/samples.ts";
+import { sample } from "../../e2e/fixtures/own-locks/samples.ts";
 import { SOURCE_MAX } from "../labs/own/source.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { ownLab } from "../verify/search/own/lab.ts";
 import { reportCardOf } from "../verify/search/report-card.ts";
 import { resultsOf, searchOf } from "../verify/search/testing.ts";

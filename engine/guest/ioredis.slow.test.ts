@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { present } from "../base/assert.ts";
-import { TraceTestbed } from "../harness/conformance/redis/trace-testbed.ts";
-import { CLIENT_PROGRAMS, type ClientProgram } from "../harness/own-locks/client-programs.ts";
+import { TraceTestbed } from "../../e2e/conformance/redis/trace-testbed.ts";
+import { CLIENT_PROGRAMS, type ClientProgram } from "../../e2e/fixtures/own-locks/client-programs.ts";
 import type { ClientCommand } from "../systems/redis/core/protocol.ts";
 import { compile } from "./compile.ts";
 import type { GuestEffect, GuestInput } from "./protocol.ts";

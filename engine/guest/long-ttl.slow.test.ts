@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { decodeLink, encodeLink } from "../../app/shared/link/link.ts";
 import { WEEK } from "../base/units.ts";
-import { sample, shape } from "../harness/own-locks/samples.ts";
-import { Run } from "../scenario/run.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { sample, shape } from "../../e2e/fixtures/own-locks/samples.ts";
+import { Run } from "../run/run.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { runTrial } from "../verify/search/lab/trial.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";

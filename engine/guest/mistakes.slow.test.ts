@@ -1,7 +1,7 @@
 /** Each mistake is found at its line, its remedy removes it, and sound locks raise no alarm. */
 import { expect, it } from "vitest";
-import { sample, shape } from "../harness/own-locks/samples.ts";
-import { type Edit, edited } from "../harness/own-locks/variants.ts";
+import { sample, shape } from "../../e2e/fixtures/own-locks/samples.ts";
+import { type Edit, edited } from "../../e2e/fixtures/own-locks/variants.ts";
 import { diagnosisOf, MISTAKE_KINDS } from "../verify/search/diagnosis.ts";
 import { probedResultsOf, resultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";

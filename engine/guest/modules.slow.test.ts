@@ -1,9 +1,9 @@
 /** A pasted module runs unchanged, and a guess in its driver never decides the verdict. */
 import { expect, it } from "vitest";
-import { pastedModule, sample } from "../harness/own-locks/samples.ts";
+import { pastedModule, sample } from "../../e2e/fixtures/own-locks/samples.ts";
 import { confirmed, joinSource } from "../labs/own/driver.ts";
 import type { Untested } from "../labs/own/source.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { librariesIn } from "../systems/all/libraries.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { ownLab } from "../verify/search/own/lab.ts";

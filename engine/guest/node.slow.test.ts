@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { SECOND_SECTION } from "../labs/own/source.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { ownLab } from "../verify/search/own/lab.ts";
 import { runAlone } from "../verify/search/own/runs.ts";
 import { NODE_MODULES } from "./compile.ts";
@@ -11,7 +11,7 @@ import { effectsOf, labOfText, programOf } from "./testing.ts";
 
 const REDIS = 'import Redis from "ioredis"; import Redlock from "redlock"; const r = new Redis();';
 const ETCD = 'import { Etcd3 } from "etcd3";';
-const shape = (name: string) => readFileSync(`engine/harness/own-locks/shapes/${name}.js.txt`, "utf8");
+const shape = (name: string) => readFileSync(`e2e/fixtures/own-locks/shapes/${name}.js.txt`, "utf8");
 const inNode = (input: string) =>
   execFileSync(process.execPath, ["--no-warnings", "--input-type=module"], { input, encoding: "utf8" }).trim();
 const outputOf = (body: string, imports?: string) =>

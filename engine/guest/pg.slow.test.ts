@@ -1,10 +1,10 @@
 /** What is particular to advisory locks. `mistakes.slow.test.ts` has a case for each of their own mistakes. */
 import { expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { type Edit, edited } from "../harness/own-locks/variants.ts";
+import { type Edit, edited } from "../../e2e/fixtures/own-locks/variants.ts";
 import type { LabConfig } from "../labs/config.ts";
-import { labRunConfig } from "../scenario/labs.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { labRunConfig } from "../run/labs.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { LabExecution } from "../verify/search/lab/execution.ts";

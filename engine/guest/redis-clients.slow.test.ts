@@ -1,7 +1,7 @@
 /** The real Redis clients in a lab: their diagnoses, their lines, and the features that are refused. */
 import { expect, it } from "vitest";
-import { sample } from "../harness/own-locks/samples.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { sample } from "../../e2e/fixtures/own-locks/samples.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { isOtherRuntime, librariesIn, versionsIn } from "../systems/all/libraries.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { ownLab } from "../verify/search/own/lab.ts";

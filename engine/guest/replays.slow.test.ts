@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { decodeLink, encodeLink } from "../../app/shared/link/link.ts";
 import { SECOND } from "../base/units.ts";
-import { sample } from "../harness/own-locks/samples.ts";
-import { Run } from "../scenario/run.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { sample } from "../../e2e/fixtures/own-locks/samples.ts";
+import { Run } from "../run/run.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { runTrial } from "../verify/search/lab/trial.ts";
 import { searchOf } from "../verify/search/testing.ts";
 import { labOfText, programOf } from "./testing.ts";

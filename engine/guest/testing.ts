@@ -2,7 +2,7 @@
 import { guestAssets } from "../../scripts/build/guest-cache.ts";
 import type { LabConfig } from "../labs/config.ts";
 import { installGuestEngine } from "../labs/own/source.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { ownLab } from "../verify/search/own/lab.ts";
 import { compile } from "./compile.ts";
 import { loadGuestEngine } from "./engine.ts";

@@ -1,8 +1,8 @@
 /** A drafted driver also makes a second call and lets the work throw, and only the lock's own key is measured. */
 import { expect, it } from "vitest";
-import { pastedModule } from "../harness/own-locks/samples.ts";
+import { pastedModule } from "../../e2e/fixtures/own-locks/samples.ts";
 import { confirmed, joinSource, splitSource } from "../labs/own/driver.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { ownLab } from "../verify/search/own/lab.ts";
 import { probedResultsOf, searchOf } from "../verify/search/testing.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { sample } from "../harness/own-locks/samples.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { sample } from "../../e2e/fixtures/own-locks/samples.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { runTrial } from "../verify/search/lab/trial.ts";
 import { searchOf } from "../verify/search/testing.ts";
 import { compile } from "./compile.ts";

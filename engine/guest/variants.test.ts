@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { IS_LONG_TIER } from "../../scripts/test/sample.ts";
 import { rngFor } from "../base/rng.ts";
-import { VARIANTS } from "../harness/own-locks/variants.ts";
+import { VARIANTS } from "../../e2e/fixtures/own-locks/variants.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { probedResultsOf, resultsOf, searchOf } from "../verify/search/testing.ts";
 import { labOfText } from "./testing.ts";

@@ -8,7 +8,7 @@ import { declarationOf, DECLARED, isLock } from "./catalog.ts";
 import { type LabConfig, paramsOf, programOf, serversLabel } from "./config.ts";
 import { checkLab } from "./validation.ts";
 import { fieldsOf, overridesOf, without, withParams, withProgram, withServers } from "./form.ts";
-import { labOf, who } from "./stories/parts.ts";
+import { labOf, who } from "./cases/parts.ts";
 
 /** A lab with a story's overrides: A works for a minute, and connects to one server only. */
 const BEFORE = labOf(

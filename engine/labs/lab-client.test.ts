@@ -6,7 +6,7 @@ import type { LabEvent } from "./events.ts";
 import { LabClient, type LabClientConfig } from "./lab-client.ts";
 import { LAB_REGISTRY } from "./processes.ts";
 import { type AnyProgram, type LockParams, NEW_LOCALS, type StepAction } from "./program.ts";
-import { A, labOf, who } from "./stories/parts.ts";
+import { A, labOf, who } from "./cases/parts.ts";
 import { driverOf, programNamed } from "./systems.ts";
 
 it("a program that throws while it gives up fails, and does not abort the simulation", () => {

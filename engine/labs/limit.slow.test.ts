@@ -4,8 +4,8 @@ import { enLabNotes } from "../../app/i18n/en-lab-notes.ts";
 import { listingOf } from "../../app/views/live/panels/code/listings.ts";
 import { SECOND } from "../base/units.ts";
 import { DECLARED } from "./catalog.ts";
-import { A, at, B, C, labOf, SERVERS, who } from "./stories/parts.ts";
-import type { LabCase } from "./story.ts";
+import { A, at, B, C, labOf, SERVERS, who } from "./cases/parts.ts";
+import type { LabCase } from "./case.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 
 const WAITS = ["not-started", "acquiring", "waiting"];

@@ -4,8 +4,8 @@ import { SECOND } from "../base/units.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 import type { LabSystem } from "./catalog.ts";
 import type { LockParams } from "./program.ts";
-import { A, at, B, labOf, who } from "./stories/parts.ts";
-import type { StoryStep } from "./story.ts";
+import { A, at, B, labOf, who } from "./cases/parts.ts";
+import type { StoryStep } from "./case.ts";
 
 function runVariant(system: LabSystem, variant: string, own: Partial<LockParams>, steps: readonly StoryStep[] = []) {
   const params = { ttl: 20 * SECOND, work: 2 * SECOND, beatFirst: SECOND, beatEvery: SECOND };

@@ -1,9 +1,9 @@
 import { assert, describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { DEFAULT_CONFIG } from "../scenario/config.ts";
-import { Run } from "../scenario/run.ts";
-import type { RunToShare } from "../scenario/run-file.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { DEFAULT_CONFIG } from "../run/config.ts";
+import { Run } from "../run/run.ts";
+import type { RunToShare } from "../run/run-file.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { ConsoleInput, ProcessId } from "../sim/command.ts";
 import { accountIn } from "../systems/all/account.ts";
 import { terminalsOf } from "../systems/etcd/terminals.ts";

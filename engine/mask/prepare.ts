@@ -4,8 +4,8 @@
  */
 import { isEqual } from "../base/share.ts";
 import type { Micros } from "../base/units.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import type { RunToShare } from "../scenario/run-file.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import type { RunToShare } from "../run/run-file.ts";
 import { type Bytes, fromText, toText } from "../systems/etcd/core/api/bytes.ts";
 import { clientMasksOf, clientSecretsOf, maskClients, ordersValues } from "./clients.ts";
 import { ConsoleText } from "./console.ts";

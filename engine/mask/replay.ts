@@ -1,8 +1,8 @@
 /** The replays that masking needs: to learn the console's passwords, to compare two runs, and to hash one. */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { Branch } from "../scenario/branches.ts";
-import type { RunSpec } from "../scenario/config.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { Branch } from "../run/branches.ts";
+import type { RunSpec } from "../run/config.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { InlineHost } from "../sim/host.ts";

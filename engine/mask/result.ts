@@ -1,7 +1,7 @@
 /** What the page knows about masking without an engine: which runs need it, and how to word its result. */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { Branches } from "../scenario/branches.ts";
-import type { RunSpec } from "../scenario/config.ts";
+import type { Branches } from "../run/branches.ts";
+import type { RunSpec } from "../run/config.ts";
 import type { Recorded } from "../sim/command.ts";
 
 /** Who has brought a secret into the run: a real client, the console or a user's program. */

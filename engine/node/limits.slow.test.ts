@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { TestGrpcClient } from "../harness/gateway/client.ts";
+import { TestGrpcClient } from "../../e2e/fixtures/gateway/client.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";
 import { startEtcd } from "./cluster.ts";

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import type { Etcd } from "../../bin/etcd.mjs";
 import { rngFor } from "../base/rng.ts";
-import { bytesOf, TestGrpcClient } from "../harness/gateway/client.ts";
+import { bytesOf, TestGrpcClient } from "../../e2e/fixtures/gateway/client.ts";
 import { PROBE_TOKEN } from "../systems/etcd/core/api/methods.ts";
 import { nameOf } from "./client-identity.ts";
 import { startEtcd } from "./cluster.ts";

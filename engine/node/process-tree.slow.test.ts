@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { processState } from "../harness/process-state.ts";
+import { processState } from "../../e2e/fixtures/process-state.ts";
 import { entriesInPowerShell, entriesInPs, readProcess } from "./process-table.ts";
 import { ProcessTree } from "./process-tree.ts";
 import { ResumeWatchdog } from "./resume-watchdog.ts";

@@ -7,9 +7,9 @@ import type { FaultNotice, RunNotice } from "../gateway/notices.ts";
 import { RecordLimit } from "../gateway/record-limit.ts";
 import { prepareRun } from "../mask/prepare.ts";
 import { maskProblemText } from "../mask/result.ts";
-import { invariantsOf } from "../scenario/invariants.ts";
-import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../scenario/run-file.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { invariantsOf } from "../run/invariants.ts";
+import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../run/run-file.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 
 /** The limit after compression. The page accepts longer links, but they are unusable in a terminal. */
 const LINK_BYTES_MAX = 24_000;

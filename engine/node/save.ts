@@ -2,7 +2,7 @@
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { RUN_FILE_ENDING, type RunToShare } from "../scenario/run-file.ts";
+import { RUN_FILE_ENDING, type RunToShare } from "../run/run-file.ts";
 import { checkReplaceable, hasContent, isDeviceOrPipe, RUN_FILE, writePrivate } from "./output-file.ts";
 import { linkOf, maskedRun, NotMaskable, runFilePieces, unmaskedRun } from "./report.ts";
 import { reasonOf } from "./text-file.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { labOf } from "../labs/stories/parts.ts";
-import { cluster } from "../scenario/stories/story.ts";
+import { labOf } from "../labs/cases/parts.ts";
+import { cluster } from "../run/cases/case.ts";
 import { type Annotation, highlightsOf, isPictured, recordedPlot, withTimes } from "./annotation.ts";
 import type { Replay } from "./replay.ts";
 import { ETCD } from "./scripts/etcd/parts.ts";

@@ -3,11 +3,11 @@ import { present } from "../base/assert.ts";
 import { SECOND } from "../base/units.ts";
 import { LAB_CASES } from "../labs/all-cases.ts";
 import { RESOURCE } from "../labs/config.ts";
-import { at } from "../labs/stories/parts.ts";
-import type { LabCase, StoryStep } from "../labs/story.ts";
-import { labRunConfig } from "../scenario/labs.ts";
-import { RULE_CASES } from "../scenario/rule-cases.ts";
-import { commandsOf, type RuleCase, type StoryCommand, type RuleVariant } from "../scenario/stories/story.ts";
+import { at } from "../labs/cases/parts.ts";
+import type { LabCase, StoryStep } from "../labs/case.ts";
+import { labRunConfig } from "../run/labs.ts";
+import { RULE_CASES } from "../run/rule-cases.ts";
+import { commandsOf, type RuleCase, type StoryCommand, type RuleVariant } from "../run/cases/case.ts";
 import type { Story } from "./story.ts";
 
 export function fromLabCase({ id, lab, seed, steps, opensAt, endsAt }: LabCase): Story {

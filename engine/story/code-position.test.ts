@@ -1,9 +1,9 @@
 /** What a story shows of a user's program. */
 import { expect, it } from "vitest";
 import { inMicros } from "../base/units.ts";
-import { labRunConfig } from "../scenario/labs.ts";
-import { C1 } from "../scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { labRunConfig } from "../run/labs.ts";
+import { C1 } from "../run/cases/case.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { codePositionAt } from "./code-position.ts";
 import { recordReplay } from "./record-replay.ts";

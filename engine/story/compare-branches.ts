@@ -4,11 +4,11 @@
  */
 import { type Both, both } from "../base/both.ts";
 import type { Micros } from "../base/units.ts";
-import { divergenceOf } from "../scenario/branches.ts";
-import { RunExecution } from "../scenario/execution.ts";
-import { NO_LIMIT } from "../scenario/position.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import type { RecordedStory } from "../scenario/stories/story.ts";
+import { divergenceOf } from "../run/branches.ts";
+import { RunExecution } from "../run/execution.ts";
+import { NO_LIMIT } from "../run/position.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import type { RecordedStory } from "../run/cases/case.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { replayOf, sampleIntervalOf } from "./excerpt.ts";

@@ -3,10 +3,10 @@
  * the replay's size is bounded however long the window is.
  */
 import type { Micros } from "../base/units.ts";
-import { RunExecution } from "../scenario/execution.ts";
-import { NO_LIMIT } from "../scenario/position.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import type { RecordedStory } from "../scenario/stories/story.ts";
+import { RunExecution } from "../run/execution.ts";
+import { NO_LIMIT } from "../run/position.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import type { RecordedStory } from "../run/cases/case.ts";
 import { State } from "../verify/state.ts";
 import { isPictured } from "./annotation.ts";
 import { ReplayRecorder } from "./recorder.ts";

@@ -3,10 +3,10 @@
  * the next is elected. docs/reference/sliders.md compares the results.
  */
 import { MS, SECOND } from "../base/units.ts";
-import { at as step } from "../labs/stories/parts.ts";
+import { at as step } from "../labs/cases/parts.ts";
 import type { TimerRule } from "../raft/timer-rule.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import { atMs, C1, cluster, N1, N3, N4, N5, type StoryCommand } from "../scenario/stories/story.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import { atMs, C1, cluster, N1, N3, N4, N5, type StoryCommand } from "../run/cases/case.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { Simulation } from "../verify/simulation.ts";

@@ -1,7 +1,7 @@
 /** Compares the stories with the figures of the Raft paper. A log is written as its terms, one digit for each entry. */
 import { describe, expect, it } from "vitest";
 import { replayOf } from "../../scripts/test/replays.ts";
-import { crash, N1, N2, restart, timeOut } from "../scenario/stories/story.ts";
+import { crash, N1, N2, restart, timeOut } from "../run/cases/case.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { stepsOf } from "./cases.ts";
 import { chapterOf } from "./chapter.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { headless } from "../harness/gateway/test-session.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { headless } from "../../e2e/fixtures/gateway/test-session.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { nameIn } from "../trace/account.ts";
 import { type AnnotatedRun, recordedPlot, withTimes } from "./annotation.ts";
 import { fromFirstFault } from "./first-fault.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { NARRATED_STORIES } from "./catalog.ts";
 import { withServersDrawn } from "./in-picture.ts";
 import { recordReplay } from "./record-replay.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { ScriptedStory } from "./story.ts";
 
 /** The story as its author would have written it for the servers' own drawing. */

@@ -1,6 +1,6 @@
 /** A scene may ask for `show: "servers"`. The picture draws the servers, and a lock without one has them in its close-up. */
 import { pictureOfLock } from "../labs/catalog.ts";
-import type { RunSpec } from "../scenario/config.ts";
+import type { RunSpec } from "../run/config.ts";
 import type { PicturedSystem } from "../systems/all/views.ts";
 import type { Plot, ScriptedStory, StoryScene } from "./story.ts";
 

@@ -2,8 +2,8 @@
 import { sidesOf } from "../trace/quorum.ts";
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { N1, N2, N3, N5 } from "../scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { N1, N2, N3, N5 } from "../run/cases/case.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { Command } from "../sim/command.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { layOut } from "./chapter.ts";

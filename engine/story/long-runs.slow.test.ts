@@ -1,13 +1,13 @@
 /** Facts stay true in runs that exceed the limits of the view. */
 import { describe, expect, it } from "vitest";
-import { C1, cluster, N1, write } from "../scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { C1, cluster, N1, write } from "../run/cases/case.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { CONSOLE_LINES_SHOWN, KEYS_SHOWN, REQUESTS_SHOWN, VALUE_SHOWN } from "../systems/etcd/view.ts";
 import { LOG_WINDOW } from "../trace/view.ts";
 import { stepsOf } from "./cases.ts";
 import { type Fact, firstAt, holdsAt } from "./facts.ts";
 import { recordReplay } from "./record-replay.ts";
-import { unrecordedIn } from "../harness/unrecorded.ts";
+import { unrecordedIn } from "../../e2e/fixtures/unrecorded.ts";
 import type { Replay } from "./replay.ts";
 import { ETCD, etcdctl } from "./scripts/etcd/parts.ts";
 

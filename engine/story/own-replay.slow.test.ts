@@ -1,9 +1,9 @@
 /** The replay of a user's own run has what the stage shows, however long the run is. */
 import { expect, it } from "vitest";
 import { inMicros } from "../base/units.ts";
-import type { RunSpec } from "../scenario/config.ts";
-import { atMs, cluster, crash, N1, N2, N3, N4, type StoryCommand, write } from "../scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import type { RunSpec } from "../run/config.ts";
+import { atMs, cluster, crash, N1, N2, N3, N4, type StoryCommand, write } from "../run/cases/case.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { recordedPlot } from "./annotation.ts";
 import { stepsOf } from "./cases.ts";
 import { logOf, majorityOf, serversAt } from "./facts.ts";

@@ -2,14 +2,14 @@
 import { describe, expect, it } from "vitest";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { SECOND } from "../base/units.ts";
-import { A, B, N2 } from "../labs/stories/parts.ts";
+import { A, B, N2 } from "../labs/cases/parts.ts";
 import type { Command } from "../sim/command.ts";
 import { NARRATED_STORIES } from "./catalog.ts";
 import { chapterOf, layOut } from "./chapter.ts";
 import { ESSENTIALS } from "./course.ts";
 import { holdsAt } from "./facts.ts";
 import { timeScaleOf } from "./pace.ts";
-import { unrecordedIn } from "../harness/unrecorded.ts";
+import { unrecordedIn } from "../../e2e/fixtures/unrecorded.ts";
 import { FENCING } from "./scripts/locks/fencing.ts";
 import { holds, wrote } from "./scripts/locks/parts.ts";
 import { solveChapter } from "./solved.ts";

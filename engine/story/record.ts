@@ -1,6 +1,6 @@
 /** Records the commands of a case's run. */
-import type { RecordedStory } from "../scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import type { RecordedStory } from "../run/cases/case.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { caseNamed } from "./cases.ts";
 import { runPlot } from "./run-plot.ts";
 

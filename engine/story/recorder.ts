@@ -4,9 +4,9 @@
  */
 import type { Micros } from "../base/units.ts";
 import { accountIn } from "../systems/all/account.ts";
-import type { Fold, ViewSample } from "../scenario/fold/fold.ts";
-import { cellOf } from "../scenario/fold/logs.ts";
-import type { Parts } from "../scenario/fold/parts.ts";
+import type { Fold, ViewSample } from "../run/fold/fold.ts";
+import { cellOf } from "../run/fold/logs.ts";
+import type { Parts } from "../run/fold/parts.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import { onClock } from "../trace/account.ts";

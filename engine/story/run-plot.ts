@@ -1,8 +1,8 @@
 /** Simulates a story's scripted steps together with the user's actions, and returns the commands that were executed. */
 import { inMicros, type Micros, SECOND } from "../base/units.ts";
-import type { StoryStep } from "../labs/story.ts";
+import type { StoryStep } from "../labs/case.ts";
 import { clientIds, paramsOf } from "../labs/config.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
 import { NEVER } from "../sim/sim-process.ts";
 import { timingOf } from "../systems/contract/config.ts";

@@ -1,9 +1,9 @@
 /** Checks every claim of every scene against its run, and how a story responds to the user's actions. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { A, B, N1, N2 } from "../labs/stories/parts.ts";
-import { Run } from "../scenario/run.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { A, B, N1, N2 } from "../labs/cases/parts.ts";
+import { Run } from "../run/run.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { Command, ProcessId } from "../sim/command.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
@@ -13,7 +13,7 @@ import { firstAt, holdsAt, programsAt } from "./facts.ts";
 import { headingsOf } from "./headings.ts";
 import { timeScaleOf } from "./pace.ts";
 import { recordingAt } from "./record-replay.ts";
-import { unrecordedIn } from "../harness/unrecorded.ts";
+import { unrecordedIn } from "../../e2e/fixtures/unrecorded.ts";
 import type { RecordedAction, Replay } from "./replay.ts";
 import { TWO_OWNERS } from "./scripts/locks/two-owners.ts";
 import { CRASH_THE_LEADER } from "./scripts/raft/crash-the-leader.ts";

@@ -3,9 +3,9 @@
  * docs/internals/writing-stories.md.
  */
 import type { Micros } from "../base/units.ts";
-import type { StoryStep } from "../labs/story.ts";
+import type { StoryStep } from "../labs/case.ts";
 import type { TimerRule } from "../raft/timer-rule.ts";
-import type { RunSpec } from "../scenario/config.ts";
+import type { RunSpec } from "../run/config.ts";
 import type { Command, ProcessId, Recorded } from "../sim/command.ts";
 import type { PicturedSystem } from "../systems/all/views.ts";
 import type { RecordField } from "../trace/close-up.ts";

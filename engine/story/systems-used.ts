@@ -1,6 +1,6 @@
 import { backingSystemOf } from "../labs/catalog.ts";
 import { librariesIn } from "../systems/all/libraries.ts";
-import type { RunSpec } from "../scenario/config.ts";
+import type { RunSpec } from "../run/config.ts";
 import type { Story } from "./story.ts";
 
 /** The systems that a story's runs need, including those of its branches. */

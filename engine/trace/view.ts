@@ -2,7 +2,7 @@
  * The view model of a simulation at one instant, and the deltas that carry it to the page.
  *
  * It is plain data with no layout: a message has send and arrival times, not coordinates. The trace reducer
- * (`scenario/fold/`) is the only writer, and the page mirrors it with `applyDelta`.
+ * (`run/fold/`) is the only writer, and the page mirrors it with `applyDelta`.
  */
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";

@@ -1,9 +1,9 @@
 /** Runs a lock case as a scenario, and lists what contradicts it. */
 import { assert, present } from "../base/assert.ts";
 import { inMicros, SECOND } from "../base/units.ts";
-import { checkStory } from "../labs/story-check.ts";
-import type { LabCase } from "../labs/story.ts";
-import { labRunConfig } from "../scenario/labs.ts";
+import { checkStory } from "../labs/case-check.ts";
+import type { LabCase } from "../labs/case.ts";
+import { labRunConfig } from "../run/labs.ts";
 import type { TraceListener } from "../sim/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { mainCommand } from "./fault.ts";

@@ -1,5 +1,5 @@
 /** Finds the message that a fault names among those sent in the current round. */
-import type { MessageMatch } from "../labs/story.ts";
+import type { MessageMatch } from "../labs/case.ts";
 import type { MessageId, ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { System } from "../systems/contract/system.ts";

@@ -1,5 +1,5 @@
 /** Converts a case about a Raft safety rule into a scenario, with the rule either disabled or enforced. */
-import { commandsOf, type RuleCase, type RuleVariant } from "../scenario/stories/story.ts";
+import { commandsOf, type RuleCase, type RuleVariant } from "../run/cases/case.ts";
 import { commandsAt } from "./fault.ts";
 import type { Scenario } from "./scenario.ts";
 

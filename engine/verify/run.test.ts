@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../base/units.ts";
 import type { LabConfig } from "../labs/config.ts";
-import { A, B, labOf, N1, N2, who } from "../labs/stories/parts.ts";
-import { DEFAULT_CONFIG } from "../scenario/config.ts";
-import { labRunConfig } from "../scenario/labs.ts";
+import { A, B, labOf, N1, N2, who } from "../labs/cases/parts.ts";
+import { DEFAULT_CONFIG } from "../run/config.ts";
+import { labRunConfig } from "../run/labs.ts";
 import type { Command } from "../sim/command.ts";
 import { commandsAt, type Fault } from "./fault.ts";
 import { not, type Predicate } from "./predicate.ts";

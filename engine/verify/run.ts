@@ -1,7 +1,7 @@
 /** Runs a scenario and checks its properties. */
 import type { Micros } from "../base/units.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { Recorded } from "../sim/command.ts";
 import type { TraceListener, Simulator } from "../sim/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";

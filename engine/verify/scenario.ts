@@ -1,8 +1,8 @@
 /** A scenario is plain JSON: a config and a seed, the faults to inject, and the properties to check. */
 import type { Micros } from "../base/units.ts";
-import type { InvariantName } from "../check/violation.ts";
+import type { InvariantName } from "../invariants/violation.ts";
 import type { OutcomeExpectation } from "../labs/expectation.ts";
-import type { Anomaly } from "../scenario/stories/story.ts";
+import type { Anomaly } from "../run/cases/case.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { Predicate } from "./predicate.ts";
 import type { Schedule } from "./simulation.ts";

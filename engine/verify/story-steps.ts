@@ -1,6 +1,6 @@
 /** Parses the steps of story data into faults. */
 import { inMicros } from "../base/units.ts";
-import type { StoryAction, StoryStep, When } from "../labs/story.ts";
+import type { StoryAction, StoryStep, When } from "../labs/case.ts";
 import type { Action, Fault, Trigger } from "./fault.ts";
 
 export function faultsOf(steps: readonly StoryStep[]): Fault[] {

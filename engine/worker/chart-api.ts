@@ -3,7 +3,7 @@ import { transfer } from "comlink";
 import type { Micros } from "../base/units.ts";
 import { ChartBuilder } from "../chart/builder.ts";
 import { type Chart, type ChartRequest, COLUMNS, type Tables } from "../chart/chart.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 import { deadlineIn, SLICE_MS, yieldToEventLoop } from "./time-slices.ts";
 
 export interface ChartApi {

@@ -1,5 +1,5 @@
 /** The worker API for the space-time diagram. Only the worker bundle with all systems provides it. */
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { Chart } from "../chart/chart.ts";
 import { traceText } from "../chart/trace-text.ts";
 import { chartWithout } from "../chart/without.ts";

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
-import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
-import { REGISTER_ONLY } from "../scenario/registry.ts";
-import { Run } from "../scenario/run.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "../run/config.ts";
+import { REGISTER_ONLY } from "../run/registry.ts";
+import { Run } from "../run/run.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { WorkerHost } from "./worker-host.ts";

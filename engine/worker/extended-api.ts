@@ -2,10 +2,10 @@
  * The worker API for links and stories. The first page's bundle omits it, since the first election does not need it.
  */
 import { hasSecrets, prepareRun } from "../mask/prepare.ts";
-import { markMessages } from "../scenario/marks.ts";
-import { divergesOnThisRuntime } from "../scenario/other-runtime.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
-import { rerunCommands } from "../scenario/rerun.ts";
+import { markMessages } from "../run/marks.ts";
+import { divergesOnThisRuntime } from "../run/other-runtime.ts";
+import type { SystemRegistry } from "../run/registry.ts";
+import { rerunCommands } from "../run/rerun.ts";
 import { compareBranches } from "../story/compare-branches.ts";
 import { replayOf } from "../story/excerpt.ts";
 import { runFailover } from "../story/failover.ts";

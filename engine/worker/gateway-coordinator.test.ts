@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
 import type { GatewayOutput } from "../gateway/protocol.ts";
-import { SPEC } from "../harness/gateway/test-session.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { SPEC } from "../../e2e/fixtures/gateway/test-session.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { createGatewayCoordinator } from "./gateway-coordinator.ts";
 
 afterEach(() => void vi.unstubAllGlobals());

@@ -4,7 +4,7 @@
  */
 import { type GatewayInput, type GatewayOutput, type GatewayStatus, REPLACED } from "../gateway/protocol.ts";
 import { GatewaySession } from "../gateway/session.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 import { createCoordinator, type Enqueue } from "./coordinator.ts";
 import type { Coordinator, RunId } from "./protocol.ts";
 

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { BoundedRecord } from "../gateway/bounded-record.ts";
-import { replayed, SPEC, TestSession } from "../harness/gateway/test-session.ts";
-import { FILE_LIMITS, runFileOf, type RunLimits } from "../scenario/run-file.ts";
-import type { Run } from "../scenario/run.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { replayed, SPEC, TestSession } from "../../e2e/fixtures/gateway/test-session.ts";
+import { FILE_LIMITS, runFileOf, type RunLimits } from "../run/run-file.ts";
+import type { Run } from "../run/run.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { createCoordinator, type Enqueue } from "./coordinator.ts";
 

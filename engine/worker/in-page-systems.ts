@@ -1,5 +1,5 @@
 /** The coordinator of the worker entry point `program-systems.ts`, running on the page's main thread. */
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createCoordinator } from "./coordinator.ts";
 import type { Coordinator } from "./protocol.ts";

@@ -1,5 +1,5 @@
 /** The worker entry point of the gateway's page. It can open a socket, so the published site never includes it. */
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createGatewayCoordinator } from "./gateway-coordinator.ts";
 import { createExtendedApi } from "./extended-api.ts";

@@ -3,7 +3,7 @@
  * each system, and leaves only that system in the registry. See `lesson-engines.ts`.
  */
 import { expose } from "comlink";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { createExtendedApi } from "./extended-api.ts";
 
 expose(createExtendedApi(ALL_SYSTEMS));

@@ -1,5 +1,5 @@
 /** The worker bundle of embeds, talks and standalone files. It is `program-site.ts` without the fault search. */
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import { createCharting } from "./charting.ts";
 import { createExtendedApi } from "./extended-api.ts";
 import { GUEST_API } from "./guest-api.ts";

@@ -6,7 +6,7 @@
  * only a blob URL that the worker created itself.
  */
 import { expose } from "comlink";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 import type { ChartApi } from "./chart-api.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { runProcessThread } from "./process-thread.ts";

@@ -1,6 +1,6 @@
 /** The worker API for "Find a failure". Only the site's worker bundle provides it. */
 import { present } from "../base/assert.ts";
-import type { SystemRegistry } from "../scenario/registry.ts";
+import type { SystemRegistry } from "../run/registry.ts";
 import { shrink } from "../verify/search/lab/counterexamples.ts";
 import { LabSearch } from "../verify/search/lab/search.ts";
 import { runTrial } from "../verify/search/lab/trial.ts";

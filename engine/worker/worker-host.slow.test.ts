@@ -2,10 +2,10 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { LAB_CASES } from "../labs/all-cases.ts";
-import { DEFAULT_CONFIG, type RunSpec } from "../scenario/config.ts";
-import { labRunConfig } from "../scenario/labs.ts";
-import { Run } from "../scenario/run.ts";
-import { ALL_SYSTEMS } from "../scenario/systems.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "../run/config.ts";
+import { labRunConfig } from "../run/labs.ts";
+import { Run } from "../run/run.ts";
+import { ALL_SYSTEMS } from "../run/systems.ts";
 import type { ProcessId, Recorded } from "../sim/command.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";

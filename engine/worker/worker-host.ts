@@ -7,7 +7,7 @@
  */
 import { present } from "../base/assert.ts";
 import type { RngState } from "../base/rng.ts";
-import type { RemoteHost } from "../scenario/run.ts";
+import type { RemoteHost } from "../run/run.ts";
 import type { ProcessId } from "../sim/command.ts";
 import { NO_RNG, RecordedProcess, type StepResult } from "../sim/host.ts";
 import type { ProcessFactory, ProcessInput, ProcessSpec, Stamp } from "../sim/process.ts";

@@ -13,7 +13,7 @@ import {
 } from "../../app/playback/live/subjects.ts";
 import type { Speed } from "../../app/shared/speed.ts";
 import { inMicros, type Micros, present, type RunUpdate } from "../../engine/index.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../engine/run/systems.ts";
 import { createCoordinator } from "../../engine/worker/coordinator.ts";
 
 export { LESSON_NEEDS } from "./lesson-needs.ts";

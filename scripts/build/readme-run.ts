@@ -1,8 +1,8 @@
 /** The run of the README's animation: on the home page, A hands the lock to B, and then the leader crashes. */
 import { storyNamed } from "../../app/playback/live/stories.ts";
 import { inMicros, present, type ProcessId, runFileOf } from "../../engine/index.ts";
-import { Run } from "../../engine/scenario/run.ts";
-import { ALL_SYSTEMS } from "../../engine/scenario/systems.ts";
+import { Run } from "../../engine/run/run.ts";
+import { ALL_SYSTEMS } from "../../engine/run/systems.ts";
 
 const STORY = "lock-queue";
 /** In seconds on the page's clock. */

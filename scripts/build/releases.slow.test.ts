@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { OLDEST_EXACT_ENGINE } from "../../engine/scenario/version.ts";
+import { OLDEST_EXACT_ENGINE } from "../../engine/run/version.ts";
 import { readText } from "../lib/files.ts";
 import { run } from "../lib/process.ts";
 import { tempFolder } from "../test/temp.ts";

@@ -1,6 +1,6 @@
 /** Runs the stories, and stores the results for the targets that display them. */
 import { join } from "node:path";
-import type { RunOutcome } from "../../engine/outcomes.ts";
+import type { RunOutcome } from "../../engine/api/catalogue.ts";
 import { readJson, write } from "../lib/files.ts";
 import { packedText } from "../lib/packed-text.ts";
 import { importSource } from "../vite/bundle.ts";

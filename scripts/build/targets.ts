@@ -1,5 +1,5 @@
 /** Everything that can be built. A target writes its published files to `files/` in its folder, and other data beside that. */
-import type { Room } from "../../app/views/stage/stack/picture/layout.ts";
+import type { Room } from "../../app/views/picture/scene/layout.ts";
 import { COMMITS } from "./released-engines.ts";
 
 export interface Options {

@@ -16,7 +16,7 @@ const MODULES = [
   "app/playback/live/live-player.ts",
   "engine/sim/command.ts",
   "engine/trace/view.ts",
-  "engine/harness/bench.ts",
+  "engine/node/testing.ts",
   "app/pages/page.ts",
   "scripts/tool.ts",
 ];
@@ -113,12 +113,7 @@ describe("imports point one way", () => {
     ["a command imports a page", "app/cli/planted.ts", "../pages/page.ts", "layer: app/cli"],
     ["a command imports a script", "app/cli/planted.ts", "../../scripts/tool.ts", "shipped code imports the tooling"],
     ["a page imports a player class", "app/pages/planted.ts", "../playback/live/live-player.ts", "concrete player"],
-    [
-      "the Node host imports a harness",
-      "engine/node/planted.ts",
-      "../harness/bench.ts",
-      "shipped code imports a harness",
-    ],
+    ["the Node host imports a fixture", "engine/node/planted.ts", "./testing.ts", "shipped code imports a test"],
     [
       "a simulated server imports the trace",
       "engine/systems/a/core/planted.ts",
@@ -150,7 +145,7 @@ describe("imports point one way", () => {
   it("a story that imports a lock's programs: refused", async () => {
     const tree = treeWith({
       "engine/labs/locks/a/programs.ts": "export const one = 1;",
-      "engine/labs/locks/b/stories/planted.ts": 'export * from "../../a/programs.ts";',
+      "engine/labs/locks/b/cases/planted.ts": 'export * from "../../a/programs.ts";',
     });
     expect((await checkLayers(tree)).problems.join("\n")).toContain(": a lock's data imports its runtime");
   });

@@ -9,9 +9,9 @@ import { remove, ROOT } from "../lib/files.ts";
 import { runPackage, runSource, TOOLS } from "../lib/process.ts";
 
 /** A story with two mistakes. */
-const MISTAKEN = `// engine/labs/locks/etcd-fair/stories/mistaken.ts
-import type { LabCase } from "../../../story.ts";
-import { A, fairLab, who } from "../../../stories/parts.ts";
+const MISTAKEN = `// engine/labs/locks/etcd-fair/cases/mistaken.ts
+import type { LabCase } from "../../../case.ts";
+import { A, fairLab, who } from "../../../cases/parts.ts";
 
 export const STORIES: readonly LabCase[] = [
   {
@@ -28,7 +28,7 @@ export const STORIES: readonly LabCase[] = [
 const RUN_STORIES_SCRIPT = `
 import { en } from "./app/i18n/en.ts";
 import { zh } from "./app/i18n/zh.ts";
-import { COMPARISONS, LAB_CASES } from "./engine/lock-labs.ts";
+import { COMPARISONS, LAB_CASES } from "./engine/api/lock-labs.ts";
 import { runLabCase } from "./engine/verify/lab-case.ts";
 
 const told = LAB_CASES.filter(({ id }) => process.argv.includes(id)).map((story) => [story.id, {
@@ -44,7 +44,7 @@ const INJECT = `
 import { en } from "./app/i18n/en.ts";
 import { readFaults } from "./engine/gateway/faults/file.ts";
 import { gatewaySpec } from "./engine/gateway/spec.ts";
-import { ALL_SYSTEMS } from "./engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "./engine/run/systems.ts";
 import { GENERATORS } from "./engine/verify/fuzz/generators.ts";
 import { lockScenario } from "./engine/verify/fuzz/locks.ts";
 import { Simulation } from "./engine/verify/simulation.ts";

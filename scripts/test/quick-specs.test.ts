@@ -24,5 +24,5 @@ it.each(quickSpecs())("%s selects no other file when Playwright reads it as a pa
 });
 
 it("a file that imports the engine through a helper is over that limit", () => {
-  expect(modulesLoadedBy(join(ROOT, "e2e/paused-stack.spec.ts"))).toBeGreaterThan(10 * MODULES_MAX);
+  expect(modulesLoadedBy(join(ROOT, "e2e/browser/home/paused-stack.spec.ts"))).toBeGreaterThan(10 * MODULES_MAX);
 });

@@ -50,13 +50,13 @@ export const script =
     return outcome(fromOutput(exit.output), exit);
   };
 
-export const cli = (...args: string[]): Runner => script("engine/harness/main.ts", ...args);
+export const cli = (...args: string[]): Runner => script("scripts/test/harness.ts", ...args);
 
 /** A fuzz run is one test, however many seeds it tries. */
 export const fuzz =
   (...args: string[]): Runner =>
   async ({ output }) =>
-    oneTest(await runSource("engine/harness/main.ts", ["sim", ...args], { output }));
+    oneTest(await runSource("scripts/test/harness.ts", ["sim", ...args], { output }));
 
 /** Fuzzing against a real server is one test too. */
 export const liveFuzz =

@@ -34,11 +34,11 @@ type Stage = { name: string; alone?: boolean; install?: () => Promise<unknown> }
 const notIn =
   (recordings: string): ((file: string) => boolean) =>
   (file) =>
-    !existsSync(join(ROOT, "engine/harness/recordings", recordings, basename(file)));
+    !existsSync(join(ROOT, "e2e/conformance/recordings", recordings, basename(file)));
 const hasHelpText = (file: string) => /\\n(?:USAGE|Usage):\\n/.test(readText(file));
 const SEARCHES = ["engine/verify/search/cases", "engine/verify/search/report-cards"];
 const OWN_LOCKS = ["engine/guest/samples", "engine/guest/variants"];
-const NARRATION = "e2e/narration/narration";
+const NARRATION = "e2e/contracts/narration/narration";
 /** Another stage has the second core, and a third process would slow both. */
 const oneWorker = (...args: string[]): Runner => vitest("--maxWorkers=1", ...args);
 /** Runs the tests on all the inputs of which the full tier takes a sample. */
@@ -109,7 +109,7 @@ function live(suite: string, programs: number, ...flags: string[]): Stage {
 /** Some of these tests run a real etcdctl, whose build would starve the browser beside them. */
 async function installClients(): Promise<void> {
   await allBrowsers();
-  await runSource("engine/harness/main.ts", ["conformance", "etcd", "--live", "1", "--release", "3.7.4"], {
+  await runSource("scripts/test/harness.ts", ["conformance", "etcd", "--live", "1", "--release", "3.7.4"], {
     output: "keep",
   });
 }

@@ -13,7 +13,7 @@ interface ListedTest {
   /** The tests of one loop have the same line. */
   readonly line: number;
   readonly title: string;
-  /** The title that it gave to `variantOf` in `e2e/tiers.ts`. */
+  /** The title that it gave to `variantOf` in `e2e/browser/tiers.ts`. */
   readonly variantOf: string | undefined;
 }
 

@@ -15,7 +15,7 @@ const GROUPED = new Set(["raft", "etcd-stack"]);
  * The home page imports a few helpers through entry points that also re-export the stories, and all that plays one.
  * Only the modules of those helpers count as its needs. If one is missing here, the page loads a story's chunk too.
  */
-const STORY_ENTRIES = /\/engine\/(?:replay|story\/catalog)\.ts$/;
+const STORY_ENTRIES = /\/engine\/(?:api\/replay|story\/catalog)\.ts$/;
 const REPLAY_HELPERS = /\/engine\/story\/facts\/program-state\.ts$/;
 
 /** The modules that are statically imported by …. */

@@ -1,7 +1,7 @@
 /** Virtual modules with the results of running the stories at build time. */
 import type { Plugin } from "vite";
 import { allLayersOf, type Layers } from "../../app/views/story/layers.ts";
-import type { RunOutcome } from "../../engine/outcomes.ts";
+import type { RunOutcome } from "../../engine/api/catalogue.ts";
 import type { ScriptedStory } from "../../engine/story/story.ts";
 import { replayFolder } from "../build/replay-folder.ts";
 import { hashSources } from "../build/sources.ts";
@@ -51,7 +51,7 @@ export const LAYER_VIEWS: Readonly<Record<Layers, string>> = {
   members: "app/views/story/stage/members/story-members.tsx",
   outcomes: "app/views/story/stage/outcomes.tsx",
   etcd: "app/views/story/stage/stack/story-etcd.tsx",
-  plain: "app/views/story/stage/stack/story-plain.tsx",
+  plain: "app/views/story/stage/stack/story-tour.tsx",
   redis: "app/views/story/stage/stack/story-redis.tsx",
   zookeeper: "app/views/story/stage/stack/story-zookeeper.tsx",
   register: "app/views/story/stage/stack/story-register.tsx",

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { labOfText, programOf } from "../../../engine/guest/testing.ts";
-import { labRunConfig } from "../../../engine/scenario/labs.ts";
+import { labRunConfig } from "../../../engine/run/labs.ts";
 import { withSource } from "../../../engine/verify/search/own/blank-lab.ts";
 import { SOURCE_MAX } from "../../../engine/labs/own/source.ts";
 import { logsOf } from "./logs.ts";

@@ -1,6 +1,6 @@
 /** What a program logs in a run, as the report prints it. */
 import { SOURCE_MAX } from "../../../engine/labs/own/source.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { clientName } from "../../../engine/trace/names.ts";
 import { LabExecution } from "../../../engine/verify/search/lab/execution.ts";
 import type { LabTrial } from "../../../engine/verify/search/lab-types.ts";

@@ -4,7 +4,7 @@ import { present } from "../../../engine/base/assert.ts";
 import type { LabConfig } from "../../../engine/labs/config.ts";
 import { joinSource, splitSource } from "../../../engine/labs/own/driver.ts";
 import type { Untested } from "../../../engine/labs/own/source.ts";
-import type { RunToShare } from "../../../engine/scenario/run-file.ts";
+import type { RunToShare } from "../../../engine/run/run-file.ts";
 import { diagnosisOf } from "../../../engine/verify/search/diagnosis.ts";
 import { jobsToRepeat } from "../../../engine/verify/search/lab/stalls.ts";
 import type { LabTrialResult } from "../../../engine/verify/search/lab-types.ts";

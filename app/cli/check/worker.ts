@@ -2,8 +2,8 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { present } from "../../../engine/base/assert.ts";
 import type { LabConfig } from "../../../engine/labs/config.ts";
-import { labRunConfig } from "../../../engine/scenario/labs.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { labRunConfig } from "../../../engine/run/labs.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { shrink } from "../../../engine/verify/search/lab/counterexamples.ts";
 import { LabExecution } from "../../../engine/verify/search/lab/execution.ts";
 import { LabSearch } from "../../../engine/verify/search/lab/search.ts";

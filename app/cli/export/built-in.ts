@@ -7,10 +7,10 @@ import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../playback/live/subjects.ts";
 import { CHALLENGE_IDS } from "../../shared/challenge/open.ts";
 import { readParameters } from "../../shared/url/parameters.ts";
 import { SANDBOX_PARAMETERS } from "../../shared/url/site.ts";
-import { controlStoryId, type Story } from "../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
-import { CONTROLS } from "../../../engine/story/controls/index.ts";
-import { storyOfControl } from "../../../engine/story/controls/stories.ts";
+import { controlStoryId, type Story } from "../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
+import { CONTROLS } from "../../../engine/story/sliders/index.ts";
+import { storyOfControl } from "../../../engine/story/sliders/stories.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 
 export interface StorySource {

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { bodyOf, MS, SECOND } from "../../../engine/index.ts";
-import { cluster, N1 } from "../../../engine/scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { cluster, N1 } from "../../../engine/run/cases/case.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ONE_PUT } from "../../../engine/story/scripts/etcd/one-put.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";

@@ -1,6 +1,6 @@
 /** Renders one frame of a source as SVG or PNG, or a time range as GIF, WebM or MP4. */
 import { SECOND } from "../../../engine/index.ts";
-import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
+import { HOPS_SPAN_MAX } from "../../../engine/api/replay.ts";
 import { framesOf, imageAt, lacksHops, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } from "../../features/export/clip.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "../../features/export/gif.ts";
 import { secondsOf } from "../../features/export/pacing.ts";

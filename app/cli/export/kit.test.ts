@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
 import { SECOND } from "../../../engine/index.ts";
 import { listFiles } from "../../../scripts/lib/files.ts";
 import { tempFolder } from "../../../scripts/test/temp.ts";

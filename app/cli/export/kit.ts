@@ -10,7 +10,7 @@ import { packLink } from "../../shared/link/link.ts";
 import { parsePlayerFile, type ReadPlayerFile } from "../../shared/player/files.ts";
 import { assembleKit, digestOf, jsonFile } from "../../shared/player/kit.ts";
 import { bodyOf, RUN_FILE_FORM } from "../../../engine/index.ts";
-import { systemsOfStory } from "../../../engine/outcomes.ts";
+import { systemsOfStory } from "../../../engine/api/catalogue.ts";
 import type { KitRequest } from "./arguments.ts";
 import { digestAt, readRecord, updateFolder } from "./kit-folder.ts";
 import { likelyUrl } from "./kit-url.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { both, DEFAULT_CONFIG, present, SECOND } from "../../../engine/index.ts";
-import { activeLeader, cutOff, type RecordedAction } from "../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { activeLeader, cutOff, type RecordedAction } from "../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { compareBranches } from "../../../engine/story/compare-branches.ts";
 import { recordingAt, recordReplay } from "../../../engine/story/record-replay.ts";

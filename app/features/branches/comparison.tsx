@@ -1,7 +1,7 @@
 /** The side-by-side comparison of two branches, for both stories and the sandbox. */
 import { type ReactNode, useMemo, useState } from "react";
 import { type Both, both, MS } from "../../../engine/index.ts";
-import type { ForkComparison } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/api/replay.ts";
 import { usePlayback } from "../../playback/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { saveFile } from "../../shared/ui/save-file.ts";

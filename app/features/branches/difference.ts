@@ -1,6 +1,6 @@
 /** Summarises how the outcomes of two branches differ. */
 import { type Both, both, type Micros, nameIn, type ResourceWrite } from "../../../engine/index.ts";
-import type { ForkComparison } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/api/replay.ts";
 import { type BranchFact, factsOf } from "./facts.ts";
 import { type BranchStrings, formatTime } from "./messages.ts";
 

@@ -1,6 +1,6 @@
 /** Draws the fork diagram: a card for the shared state, which splits into a card for each branch's outcome. */
 import { type Both, both, type Micros } from "../../../engine/index.ts";
-import type { ForkComparison } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/api/replay.ts";
 import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { fileAt } from "../../views/story/stage/file-state.ts";
 import type { DrawStyle } from "../export/draw/style.ts";

@@ -12,7 +12,7 @@ import {
   rowAt,
   serversAt,
   storeAt,
-} from "../../../engine/replay.ts";
+} from "../../../engine/api/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
 import { cardText, holderNames } from "../../views/story/stage/card-text.ts";
 import { stringsFor } from "../../views/stage/words/prizes.ts";

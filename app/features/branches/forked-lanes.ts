@@ -1,7 +1,7 @@
 /** Merges the timeline lanes of two branches, and finds where each lane diverges. */
 import { range } from "d3-array";
 import { type Both, both, type Micros } from "../../../engine/index.ts";
-import type { ForkComparison } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/api/replay.ts";
 import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
 import type { LaneBand } from "../../shared/draw/lanes.ts";
 import type { BranchStrings } from "./messages.ts";

@@ -1,6 +1,6 @@
 /** Builds the SVG images of a branch comparison: two for the page, and one with a headline for export. */
 import type { Both, Micros } from "../../../engine/index.ts";
-import type { ForkComparison } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/api/replay.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import { toMarkup, type Shapes, tag } from "../../shared/draw/svg.ts";
 import { drawPlayhead } from "../export/draw/lanes.ts";

@@ -1,6 +1,6 @@
 import { useCallback } from "react";
 import { type Both, present } from "../../../engine/index.ts";
-import type { ForkComparison } from "../../../engine/replay.ts";
+import type { ForkComparison } from "../../../engine/api/replay.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { useLang } from "../../i18n/store.ts";
 import { withMasks } from "../../playback/outgoing.ts";

@@ -1,5 +1,5 @@
 /** Renders part of a run as a GIF, WebM or MP4 file, in the browser. */
-import type { TimeSpan } from "../../../engine/replay.ts";
+import type { TimeSpan } from "../../../engine/api/replay.ts";
 import { yieldToEventLoop } from "../../playback/engine/engine.ts";
 import type { OutgoingRun } from "../../playback/outgoing.ts";
 import { paintImage } from "./image.ts";

@@ -1,12 +1,12 @@
 /** Takes images of a run that leaves the page. */
-import type { Localized, TimeSpan } from "../../../engine/replay.ts";
+import type { Localized, TimeSpan } from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { OutgoingRun } from "../../playback/outgoing.ts";
 import { imageBlob } from "./image.ts";
 import { type Clip, clipOf, imageAt, labelled, plainClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
-import type { ShownHead } from "../../views/stage/stack/shown-head.ts";
+import type { ShownHead } from "../../views/picture/shown-head.ts";
 import { runTitle } from "../../views/run-title.ts";
 
 export interface StillOptions extends Appearance {

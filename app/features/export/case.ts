@@ -1,5 +1,5 @@
 /** Draws a case's whole run as lanes, from its precomputed outcome. */
-import type { CaseOutcome } from "../../../engine/outcomes.ts";
+import type { CaseOutcome } from "../../../engine/api/catalogue.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import type { Rect, Shapes } from "../../shared/draw/svg.ts";
 import { lanesOf } from "../../views/stage/timeline/lanes.ts";

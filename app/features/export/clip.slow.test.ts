@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { lockRun, OWN_RUNS, releasedRun } from "../../../e2e/layout/own-runs.ts";
-import { CORPUS, RUN_FILES } from "../../../e2e/links/corpus.ts";
-import { ANNOTATION_LIMITS } from "../../../engine/annotate.ts";
+import { lockRun, OWN_RUNS, releasedRun } from "../../../e2e/browser/layout/own-runs.ts";
+import { CORPUS, RUN_FILES } from "../../../e2e/stored/corpus.ts";
+import { ANNOTATION_LIMITS } from "../../../engine/api/narration.ts";
 import { present } from "../../../engine/base/assert.ts";
 import { inMicros } from "../../../engine/index.ts";
-import { layOut } from "../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { layOut } from "../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { replayOf } from "../../../engine/story/excerpt.ts";
 import { solveChapter } from "../../../engine/story/solved.ts";

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { inMicros, MS, SECOND } from "../../../engine/index.ts";
-import { A, at, labOf, N1, who } from "../../../engine/labs/stories/parts.ts";
-import { layOut, type Replay, type ShownScene } from "../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { A, at, labOf, N1, who } from "../../../engine/labs/cases/parts.ts";
+import { layOut, type Replay, type ShownScene } from "../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { MEMBER_RESTART } from "../../../engine/story/scripts/etcd/member-restart.ts";
 import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";

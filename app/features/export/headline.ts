@@ -1,17 +1,17 @@
 /** The sandbox's headline, for a moment of a replay. */
 import type { Micros } from "../../../engine/index.ts";
-import { clusterAt, type Replay } from "../../../engine/replay.ts";
+import { clusterAt, type Replay } from "../../../engine/api/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/lang.ts";
-import { headline } from "../../views/stage/headline/cluster-status.ts";
+import { headline } from "../../views/picture/headline/cluster-status.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
-import { describeStatus, headlineDetails, partitionText } from "../../views/stage/headline/cluster-text.ts";
-import { headlineOf } from "../../views/stage/headline/headline.ts";
-import { registerHeadline } from "../../views/stage/headline/register-headline.ts";
-import { stated, statedSteps } from "../../views/stage/headline/stated.ts";
-import type { ReplayedScene } from "../../views/stage/stack/replayed-scene.ts";
-import type { Head } from "../../views/stage/stack/shown-head.ts";
-import { drawnSystemOf } from "../../views/stage/systems.ts";
+import { describeStatus, headlineDetails, partitionText } from "../../views/picture/headline/cluster-text.ts";
+import { headlineOf } from "../../views/picture/headline/headline.ts";
+import { registerHeadline } from "../../views/picture/headline/register-headline.ts";
+import { stated, statedSteps } from "../../views/picture/headline/stated.ts";
+import type { ReplayedScene } from "../../views/picture/replayed-scene.ts";
+import type { Head } from "../../views/picture/shown-head.ts";
+import { drawnSystemOf } from "../../views/picture/by-system.ts";
 
 /** The language's dictionary must have been loaded. */
 export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: string; detail: string } {

@@ -1,8 +1,8 @@
 /** Draws a lesson's first frame as the page lays it out, without the title, the caption and the lanes of a poster. */
-import { segmentAt } from "../../../engine/replay.ts";
+import { segmentAt } from "../../../engine/api/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
 import { OPENING_ROOMS, openingPath } from "../../shared/url/opening.ts";
-import { replayedScene } from "../../views/stage/systems.ts";
+import { replayedScene } from "../../views/picture/by-system.ts";
 import type { Clip } from "./clip.ts";
 import { paintFaces } from "./draw/stack/paint.ts";
 import { stillFaces } from "./draw/stack/picture.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../engine/index.ts";
-import { type Chapter, lengthOf, type ShownScene, type StoryScript, timeScaleOf } from "../../../engine/replay.ts";
+import { type Chapter, lengthOf, type ShownScene, type StoryScript, timeScaleOf } from "../../../engine/api/replay.ts";
 import { secondsOf, shotsOf, timedChapter } from "./pacing.ts";
 
 const TEXT = ["word ".repeat(30), ""] as const;

@@ -1,7 +1,7 @@
 /** A built-in story's images. The build draws them for the site, and the page draws them again for a downloaded kit. */
 import { inMicros } from "../../../engine/index.ts";
-import type { CaseOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import type { Chapter } from "../../../engine/replay.ts";
+import type { CaseOutcome, StoryOutcome } from "../../../engine/api/catalogue.ts";
+import type { Chapter } from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { posterPath } from "../../shared/url/opening.ts";
 import { caseImage } from "./case.ts";

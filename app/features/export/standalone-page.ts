@@ -1,5 +1,5 @@
 /** Assembles one self-contained HTML file for a story. The page's download and `lockstep export` both use it. */
-import { systemsOfStory } from "../../../engine/outcomes.ts";
+import { systemsOfStory } from "../../../engine/api/catalogue.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
 import type { StoryBundle } from "../../playback/playback.ts";

@@ -1,4 +1,4 @@
-import { HOPS_SPAN_MAX } from "../../../engine/replay.ts";
+import { HOPS_SPAN_MAX } from "../../../engine/api/replay.ts";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { RUN_FILE_ENDING, SECOND } from "../../../engine/index.ts";
 import { useLang } from "../../i18n/store.ts";
@@ -9,7 +9,7 @@ import { Button } from "../../shared/ui/button.tsx";
 import { TextField } from "../../shared/ui/field.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";
 import { useResolvedTheme } from "../../shared/ui/theme.ts";
-import { shownHeads } from "../../views/stage/stack/shown-head.ts";
+import { shownHeads } from "../../views/picture/shown-head.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { captureStill } from "../export/capture.ts";
 import { PLAIN_SECONDS } from "../export/clip.ts";

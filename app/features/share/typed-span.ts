@@ -1,6 +1,6 @@
 /** Converts between a run's span and the seconds in the fields of an animation. */
 import { MS, SECOND } from "../../../engine/index.ts";
-import type { TimeSpan } from "../../../engine/replay.ts";
+import type { TimeSpan } from "../../../engine/api/replay.ts";
 
 /** Rounds inwards, to whole milliseconds. */
 export const inSeconds = ({ from, to }: TimeSpan): [from: number, to: number] => [

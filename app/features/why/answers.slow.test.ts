@@ -1,11 +1,11 @@
 /** From a run to the sentences that a reader gets, and to the drawing. */
 import { computeInPage } from "../../playback/testing.ts";
 import { beforeAll, describe, expect, it } from "vitest";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { ChartBuilder } from "../../../engine/chart/builder.ts";
 import { chartOf, runOf, traceOf } from "../../../engine/chart/testing.ts";
 import { chartWithout } from "../../../engine/chart/without.ts";
-import { ChartReader, type ChartRequest, explain, type Question, suggestionsAt } from "../../../engine/explain.ts";
+import { ChartReader, type ChartRequest, explain, type Question, suggestionsAt } from "../../../engine/api/explain.ts";
 import { DEFAULT_CONFIG, MS, present, SECOND } from "../../../engine/index.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import type { Palette } from "../../shared/ui/palette.ts";
@@ -13,7 +13,7 @@ import { drawDiagram } from "./draw/diagram.ts";
 import { svgOf } from "./draw/svg-renderer.ts";
 import { DiagramModel } from "./model.ts";
 import { Narrator } from "./text/narrator.ts";
-import { ScriptedRun } from "../../views/stage/stack/testing.ts";
+import { ScriptedRun } from "../../views/picture/testing.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
 

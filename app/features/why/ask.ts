@@ -1,4 +1,4 @@
-import type { Question } from "../../../engine/explain.ts";
+import type { Question } from "../../../engine/api/explain.ts";
 import type { Playback } from "../../playback/playback.ts";
 
 /** Loads the space-time diagram and opens it over the page. Without a question it shows the whole run. */

@@ -4,7 +4,7 @@
  */
 import { median, pairs, sum } from "d3-array";
 import { scaleLinear } from "d3-scale";
-import type { ChartInterval, ChartReader, Explanation } from "../../../engine/explain.ts";
+import type { ChartInterval, ChartReader, Explanation } from "../../../engine/api/explain.ts";
 import { type Micros, MS } from "../../../engine/index.ts";
 
 export interface Axis {

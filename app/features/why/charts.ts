@@ -2,7 +2,7 @@
  * Builds charts in a worker. The run's own worker is the fastest, and charts in slices so that the run can still move.
  * Work that cannot be sliced gets a separate worker, which starts on first use and ends on close.
  */
-import type { Chart, ChartInterval, ChartRequest, TraceFormat } from "../../../engine/explain.ts";
+import type { Chart, ChartInterval, ChartRequest, TraceFormat } from "../../../engine/api/explain.ts";
 import type { Charting } from "../../../engine/worker/charting.ts";
 import { type Engine, withTimeout } from "../../playback/engine/engine.ts";
 import { startEngine } from "../../playback/engine/loader.ts";

@@ -9,10 +9,10 @@ import {
   explain,
   type Question,
   REPLAYS_MAX,
-} from "../../../engine/explain.ts";
+} from "../../../engine/api/explain.ts";
 import { type Command, MS, present, type ProcessId, SECOND } from "../../../engine/index.ts";
-import { rerunCommands, type TimedCommand } from "../../../engine/scenario/rerun.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { rerunCommands, type TimedCommand } from "../../../engine/run/rerun.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { checkFaults } from "./dependencies.ts";
 import { Narrator } from "./text/narrator.ts";

@@ -6,7 +6,7 @@ import {
   faultsOf,
   type OutcomeTest,
   SLACK,
-} from "../../../engine/explain.ts";
+} from "../../../engine/api/explain.ts";
 import type { Recorded } from "../../../engine/index.ts";
 import type { Charts, RunRecord } from "./charts.ts";
 

@@ -1,7 +1,7 @@
 /** The diagram as accessible lists and tables: the answer, its causal chain, the bands and the events. */
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { intersects } from "../../../engine/explain.ts";
+import { intersects } from "../../../engine/api/explain.ts";
 import type { Micros } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import type { DiagramProps } from "./model.ts";

@@ -11,7 +11,7 @@ import {
   subjectOf,
   type SuggestedQuestion,
   suggestionsAt,
-} from "../../../engine/explain.ts";
+} from "../../../engine/api/explain.ts";
 import { type Micros, MS, present, type RunRecording } from "../../../engine/index.ts";
 import type { Language } from "../../i18n/language.ts";
 import { withMasks } from "../../playback/outgoing.ts";

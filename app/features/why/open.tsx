@@ -1,5 +1,5 @@
 /** Opens the diagram in a dialog of its own, so that no page has to reserve space for it. */
-import type { Question } from "../../../engine/explain.ts";
+import type { Question } from "../../../engine/api/explain.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { currentLang } from "../../i18n/store.ts";
 import type { Playback } from "../../playback/playback.ts";

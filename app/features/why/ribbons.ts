@@ -1,5 +1,5 @@
 /** Places the account's bands on the chart's lanes, for the diagram, its overview and its tables. */
-import type { Chart } from "../../../engine/explain.ts";
+import type { Chart } from "../../../engine/api/explain.ts";
 import type { ProcessId } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { LaneBand } from "../../shared/draw/lanes.ts";

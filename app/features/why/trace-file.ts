@@ -1,4 +1,4 @@
-import { type Chart, OPEN, type TraceFormat } from "../../../engine/explain.ts";
+import { type Chart, OPEN, type TraceFormat } from "../../../engine/api/explain.ts";
 import { type Micros, SECOND } from "../../../engine/index.ts";
 import { saveFile } from "../../shared/ui/save-file.ts";
 import { Charts, type RunRecord } from "./charts.ts";

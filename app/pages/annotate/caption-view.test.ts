@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { labOf, who } from "../../../engine/labs/stories/parts.ts";
-import { cluster } from "../../../engine/scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { labOf, who } from "../../../engine/labs/cases/parts.ts";
+import { cluster } from "../../../engine/run/cases/case.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
 import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";

@@ -5,10 +5,10 @@ import {
   type CaptionView,
   highlightsOf,
   pictureViews,
-} from "../../../engine/annotate.ts";
+} from "../../../engine/api/narration.ts";
 import type { RunSpec } from "../../../engine/index.ts";
-import type { Replay } from "../../../engine/replay.ts";
-import { canFold } from "../../views/stage/stack/folded/rules.ts";
+import type { Replay } from "../../../engine/api/replay.ts";
+import { canFold } from "../../views/picture/layouts/folded/rules.ts";
 
 type OfferedView = Exclude<CaptionView, "servers">;
 

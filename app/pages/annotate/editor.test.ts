@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
-import { ANNOTATION_LIMITS } from "../../../engine/annotate.ts";
+import { ANNOTATION_LIMITS } from "../../../engine/api/narration.ts";
 import { DEFAULT_CONFIG, SECOND } from "../../../engine/index.ts";
-import { crash, N1 } from "../../../engine/scenario/stories/story.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { crash, N1 } from "../../../engine/run/cases/case.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { stepsOf } from "../../../engine/story/cases.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";

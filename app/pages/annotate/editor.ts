@@ -9,9 +9,9 @@ import {
   recordedPlot,
   type TimedAnnotation,
   withValidLabels,
-} from "../../../engine/annotate.ts";
+} from "../../../engine/api/narration.ts";
 import { inMicros, type Micros, present, type RunRecording, SECOND } from "../../../engine/index.ts";
-import type { Replay } from "../../../engine/replay.ts";
+import type { Replay } from "../../../engine/api/replay.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
 import { wholeRecording } from "../../playback/own-story.ts";
 import type { Compute, StoryBundle } from "../../playback/playback.ts";

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/annotate.ts";
+import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/api/narration.ts";
 import { inMicros } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { bundleOfRun } from "../../playback/own-story.ts";
 import { computeInPage } from "../../playback/testing.ts";
 import { lastSoundGrant, stageCrash } from "../../views/live/stack/before-copy/stage.ts";
-import { describeStack, ScriptedRun } from "../../views/stage/stack/testing.ts";
+import { describeStack, ScriptedRun } from "../../views/picture/testing.ts";
 import { firstDraft, type Suggestion, suggestionsIn } from "./headlines.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));

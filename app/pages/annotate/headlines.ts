@@ -1,15 +1,21 @@
 /** Finds the moments of a run that deserve a caption, and words them as the live page's headline does. */
-import { ANNOTATION_LIMITS, type Caption, type NotableEvent, notableEvents, RANKS } from "../../../engine/annotate.ts";
+import {
+  ANNOTATION_LIMITS,
+  type Caption,
+  type NotableEvent,
+  notableEvents,
+  RANKS,
+} from "../../../engine/api/narration.ts";
 import { inMicros, type Micros } from "../../../engine/index.ts";
-import { instantsOf, type Replay } from "../../../engine/replay.ts";
+import { instantsOf, type Replay } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
-import type { Headline } from "../../views/stage/headline/rule.ts";
-import { stated } from "../../views/stage/headline/stated.ts";
+import type { Headline } from "../../views/picture/headline/rule.ts";
+import { stated } from "../../views/picture/headline/stated.ts";
 import { LOCK_MESSAGES } from "../../views/stage/lock/messages.ts";
-import { freshIncident } from "../../views/stage/stack/replayed-scene.ts";
-import { drawnSystemOf } from "../../views/stage/systems.ts";
+import { freshIncident } from "../../views/picture/replayed-scene.ts";
+import { drawnSystemOf } from "../../views/picture/by-system.ts";
 import { secondsAt } from "./editor.ts";
 
 export interface Suggestion {

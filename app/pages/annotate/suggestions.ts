@@ -1,6 +1,6 @@
-import { type Caption, highlightsOf } from "../../../engine/annotate.ts";
+import { type Caption, highlightsOf } from "../../../engine/api/narration.ts";
 import { inMicros, SECOND } from "../../../engine/index.ts";
-import type { Replay, TimeSpan } from "../../../engine/replay.ts";
+import type { Replay, TimeSpan } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";

@@ -1,6 +1,6 @@
 /** The controls above the editor's timeline: playback, the story's start and end, and adding a caption. */
 import { inMicros } from "../../../engine/index.ts";
-import { instantsOf } from "../../../engine/replay.ts";
+import { instantsOf } from "../../../engine/api/replay.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { Transport } from "../../views/story/controls/transport.tsx";

@@ -1,5 +1,5 @@
 /** The page without a challenge: it says what went wrong, opens a file, and lists the course's challenges. */
-import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { FileButton } from "../../shared/ui/file-button.tsx";

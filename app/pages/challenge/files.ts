@@ -1,5 +1,5 @@
 /** A challenge's file. The URL never has an author's solution, so the browser that opened the file keeps a copy. */
-import { revisionsOf } from "../../../engine/challenge.ts";
+import { revisionsOf } from "../../../engine/api/challenge.ts";
 import { type Answer, fingerprintOf, named, type NamedChallenge } from "../../shared/challenge/file.ts";
 import { type Area, readStored, writeStored } from "../../shared/storage.ts";
 import { saveFile } from "../../shared/ui/save-file.ts";

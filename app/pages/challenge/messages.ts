@@ -1,4 +1,4 @@
-import type { Foul, Obstacle, Shortfall, UsualAction } from "../../../engine/challenge.ts";
+import type { Foul, Obstacle, Shortfall, UsualAction } from "../../../engine/api/challenge.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 
 const faults = (count: number): string => (count === 1 ? "1 fault" : `${count} faults`);

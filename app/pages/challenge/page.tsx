@@ -1,6 +1,6 @@
 /** The site's page around a challenge: the course, sharing, the author's controls, and the verdict on a link. */
 import { type ComponentType, useEffect, useMemo, useState } from "react";
-import { challengeStepId } from "../../../engine/replay.ts";
+import { challengeStepId } from "../../../engine/api/replay.ts";
 import { localize } from "../../i18n/messages.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";

@@ -1,6 +1,6 @@
 /** The parts of the left column that both kinds of challenge have. */
 import { type ReactNode, useContext, useState } from "react";
-import type { Challenge } from "../../../engine/challenge.ts";
+import type { Challenge } from "../../../engine/api/challenge.ts";
 import { localize } from "../../i18n/messages.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";

@@ -1,5 +1,5 @@
 /** Keeps the page on the revision of a course's challenge that its link names. */
-import { revisionsOf } from "../../../engine/challenge.ts";
+import { revisionsOf } from "../../../engine/api/challenge.ts";
 import { decodeChallenge, encodeChallenge, type NamedChallenge } from "../../shared/challenge/file.ts";
 import { pathOf } from "./links.ts";
 

@@ -2,7 +2,7 @@
  * Keeps the player's own attempts at each challenge. The browser has those of all tabs, and each tab remembers its own. A
  * link's answer is never saved.
  */
-import { challengeStepId } from "../../../engine/replay.ts";
+import { challengeStepId } from "../../../engine/api/replay.ts";
 import { type Answer, fingerprintOf, type NamedChallenge, parseAnswer } from "../../shared/challenge/file.ts";
 import { KeptWork } from "../../shared/kept-work.ts";
 import { readStored, writeStored } from "../../shared/storage.ts";

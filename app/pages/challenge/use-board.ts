@@ -1,7 +1,7 @@
 /** Tracks whose answer is on the board, and decides what is saved and what counts as solved. */
 import { useCallback, useState } from "react";
 import { isEqual } from "../../../engine/index.ts";
-import { challengeStepId } from "../../../engine/replay.ts";
+import { challengeStepId } from "../../../engine/api/replay.ts";
 import type { Answer, NamedChallenge } from "../../shared/challenge/file.ts";
 import { finishSteps } from "../../shared/progress.ts";
 import type { Opened, Origin, Rejection } from "./claims.tsx";

@@ -1,6 +1,6 @@
 /** A page's place in the course, and the Back and Next that lead to its neighbours. */
 import { COURSE } from "virtual:stories";
-import { challengeStepId, pathOfStep } from "../../../engine/replay.ts";
+import { challengeStepId, pathOfStep } from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { defineMessages, localize } from "../../i18n/messages.ts";
 import { END_CARD_PATH, passFocusOn, takeFocus } from "../../shared/next-step.ts";

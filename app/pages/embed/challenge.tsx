@@ -1,6 +1,6 @@
 /** Embeds a "Break it" challenge. Its rules apply to the host page's commands too. */
 import { type ReactNode, useCallback, useEffect } from "react";
-import { type BreakChallenge, type Move, movesOf } from "../../../engine/challenge.ts";
+import { type BreakChallenge, type Move, movesOf } from "../../../engine/api/challenge.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { EMBED_MESSAGES } from "../../features/share/embed/messages.ts";
 import { localize } from "../../i18n/messages.ts";

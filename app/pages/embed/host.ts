@@ -6,7 +6,7 @@ import type { Playback } from "../../playback/playback.ts";
 import { isControl } from "../../playback/replay/controls.ts";
 import type { Request } from "../../sdk/protocol.ts";
 import { resolvedTheme } from "../../shared/ui/theme.ts";
-import { shownHeads } from "../../views/stage/stack/shown-head.ts";
+import { shownHeads } from "../../views/picture/shown-head.ts";
 import { applyAppearance, pageUrl } from "./appearance.ts";
 import { positionOf, Reporter } from "./events.ts";
 import { openOther } from "./open.ts";

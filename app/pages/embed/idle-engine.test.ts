@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../../engine/index.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { createCoordinator } from "../../../engine/worker/coordinator.ts";
 import { storyNamed } from "../../playback/live/stories.ts";
 import { IdleEngine } from "./idle-engine.ts";

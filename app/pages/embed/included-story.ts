@@ -1,5 +1,5 @@
 /** The story inside a standalone file. It replaces the list of built-in stories (`virtual:stories`). */
-import { plotOf } from "../../../engine/replay.ts";
+import { plotOf } from "../../../engine/api/replay.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { type Packed, STORY_BLOCK } from "../../shared/player/manifest.ts";

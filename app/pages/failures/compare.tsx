@@ -1,8 +1,8 @@
 /** Runs the same search on a second lock, and shows the two report cards side by side. */
 import { useMemo } from "react";
 import { present } from "../../../engine/index.ts";
-import { type PlacedCell, reportCardOf } from "../../../engine/fault-search.ts";
-import { DECLARED, declarationOf, type LabConfig, withProgram } from "../../../engine/lock-labs.ts";
+import { type PlacedCell, reportCardOf } from "../../../engine/api/fault-search.ts";
+import { DECLARED, declarationOf, type LabConfig, withProgram } from "../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Select } from "../../shared/ui/select.tsx";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { type FailureKind, failureIn, hasThrown, type LabTrialRun } from "../../../engine/fault-search.ts";
+import { type FailureKind, failureIn, hasThrown, type LabTrialRun } from "../../../engine/api/fault-search.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { describeRun } from "../../views/report/describe.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";

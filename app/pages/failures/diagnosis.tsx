@@ -1,7 +1,7 @@
 /** A user's mistakes with their lines and remedies, and then the limits of that kind of lock. */
 import type { ReactNode } from "react";
-import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/fault-search.ts";
-import { placeOf } from "../../../engine/lock-labs.ts";
+import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/api/fault-search.ts";
+import { placeOf } from "../../../engine/api/lock-labs.ts";
 import { useLang } from "../../i18n/store.ts";
 import { labOf } from "../../views/report/causes.ts";
 import { secondsText } from "../../views/report/describe.ts";

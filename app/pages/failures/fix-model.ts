@@ -6,7 +6,7 @@ import {
   hasThrown,
   type LabTrialRun,
   type PlacedCell,
-} from "../../../engine/fault-search.ts";
+} from "../../../engine/api/fault-search.ts";
 import {
   declarationOf,
   fencingOf,
@@ -17,7 +17,7 @@ import {
   withParams,
   withProgram,
   withServers,
-} from "../../../engine/lock-labs.ts";
+} from "../../../engine/api/lock-labs.ts";
 import { overrunOf } from "../../views/report/causes.ts";
 import { isLock } from "../../views/report/lab-terms.ts";
 import type { SearchMessages } from "../../views/report/messages.ts";

@@ -1,7 +1,7 @@
 /** Offers changes that search again. Each is first tried on the selected failure's row, and says what it found there. */
 import { useMemo } from "react";
-import { type FailureKind, type LabTrialRun, type PlacedCell, reportCardOf } from "../../../engine/fault-search.ts";
-import { declarationOf, type LabConfig } from "../../../engine/lock-labs.ts";
+import { type FailureKind, type LabTrialRun, type PlacedCell, reportCardOf } from "../../../engine/api/fault-search.ts";
+import { declarationOf, type LabConfig } from "../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { programName } from "../../views/live/panels/lab/names.ts";

@@ -1,5 +1,5 @@
 /** The guesses of a drafted driver, on which every verdict about its module depends. */
-import { guessesIn, isDraft } from "../../../engine/lock-labs.ts";
+import { guessesIn, isDraft } from "../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { DIAGNOSIS_MESSAGES } from "../../views/report/diagnosis-messages.ts";
 import css from "./diagnosis.module.css";

@@ -1,7 +1,7 @@
 /** The table of results: a row for each line of pseudo-code, and a column for each kind of fault. */
 import { useMemo, useState } from "react";
-import type { SearchResults } from "../../../engine/fault-search.ts";
-import { declarationOf, driverOffset, type LabConfig, placeOf } from "../../../engine/lock-labs.ts";
+import type { SearchResults } from "../../../engine/api/fault-search.ts";
+import { declarationOf, driverOffset, type LabConfig, placeOf } from "../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { Code } from "../../views/code/code-pane.tsx";

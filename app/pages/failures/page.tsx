@@ -1,6 +1,6 @@
 /** "Find a failure": chooses the lab to search, and keeps it in the URL. The sandbox's run waits, paused, behind it. */
 import { useCallback, useEffect, useState } from "react";
-import { searchedLab, withLab } from "../../../engine/fault-search.ts";
+import { searchedLab, withLab } from "../../../engine/api/fault-search.ts";
 import {
   type LabConfig,
   labRunConfig,
@@ -9,7 +9,7 @@ import {
   withFencing,
   withProgram,
   declarationOf,
-} from "../../../engine/lock-labs.ts";
+} from "../../../engine/api/lock-labs.ts";
 import { present } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";

@@ -1,5 +1,5 @@
 /** Turns a user's text into the run that is played and searched. */
-import { splitSource, type Untested } from "../../../engine/lock-labs.ts";
+import { splitSource, type Untested } from "../../../engine/api/lock-labs.ts";
 import type { Searching } from "../../../engine/worker/searching.ts";
 import { type Engine, EngineFailure } from "../../playback/engine/engine.ts";
 import { startEngine } from "../../playback/engine/loader.ts";

@@ -9,9 +9,9 @@ import {
   PROPERTIES,
   type SearchResults,
   type Verdict,
-} from "../../../engine/fault-search.ts";
-import { fencingOf, type LabConfig } from "../../../engine/lock-labs.ts";
-import type { ShownCell } from "../../../engine/outcomes.ts";
+} from "../../../engine/api/fault-search.ts";
+import { fencingOf, type LabConfig } from "../../../engine/api/lock-labs.ts";
+import type { ShownCell } from "../../../engine/api/catalogue.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { runUrl } from "../../shared/url/location.ts";
 import { faultTitle, serverRoleOf, verdictWord } from "../../views/report/lab-terms.ts";

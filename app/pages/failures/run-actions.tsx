@@ -1,6 +1,6 @@
 /** The ways to take a run of the search further: watch it as a story, debug it, or share it. */
 import { createContext, use, useCallback, useMemo, useState } from "react";
-import type { LabFailure, LabTrialRun } from "../../../engine/fault-search.ts";
+import type { LabFailure, LabTrialRun } from "../../../engine/api/fault-search.ts";
 import { CopyField } from "../../features/share/copy-field.tsx";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useMasking } from "../../features/share/use-masking.tsx";

@@ -1,4 +1,4 @@
-import { type FailureKind, type LabTrialRun, failureIn } from "../../../engine/fault-search.ts";
+import { type FailureKind, type LabTrialRun, failureIn } from "../../../engine/api/fault-search.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import { usePalette } from "../../shared/ui/palette.ts";

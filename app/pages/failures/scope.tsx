@@ -1,5 +1,5 @@
-import type { SearchResults } from "../../../engine/fault-search.ts";
-import { backingSystemOf } from "../../../engine/lock-labs.ts";
+import type { SearchResults } from "../../../engine/api/fault-search.ts";
+import { backingSystemOf } from "../../../engine/api/lock-labs.ts";
 import { useLang } from "../../i18n/store.ts";
 import { secondsText } from "../../views/report/describe.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";

@@ -10,9 +10,9 @@ import {
   type LabTrialResult,
   type LabTrialRun,
   reportCardOf,
-} from "../../../engine/fault-search.ts";
-import { type Fencing, fencingOf, type LabConfig, splitSource, withFencing } from "../../../engine/lock-labs.ts";
-import { recordedCells, withRecorded } from "../../../engine/outcomes.ts";
+} from "../../../engine/api/fault-search.ts";
+import { type Fencing, fencingOf, type LabConfig, splitSource, withFencing } from "../../../engine/api/lock-labs.ts";
+import { recordedCells, withRecorded } from "../../../engine/api/catalogue.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Select } from "../../shared/ui/select.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";

@@ -7,7 +7,7 @@ import {
   type LabFault,
   reportCardOf,
   searchedLab,
-} from "../../../engine/fault-search.ts";
+} from "../../../engine/api/fault-search.ts";
 import {
   fencingOf,
   type LabConfig,
@@ -15,8 +15,8 @@ import {
   withClients,
   withFencing,
   withParams,
-} from "../../../engine/lock-labs.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+} from "../../../engine/api/lock-labs.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { ALL_STORIES } from "../../../engine/story/catalog.ts";
 import { shrink } from "../../../engine/verify/search/lab/counterexamples.ts";
 import { runTrial } from "../../../engine/verify/search/lab/trial.ts";

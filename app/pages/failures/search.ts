@@ -11,8 +11,8 @@ import {
   searchedLab,
   type SearchResults,
   withLab,
-} from "../../../engine/fault-search.ts";
-import { type LabConfig, labRunConfig } from "../../../engine/lock-labs.ts";
+} from "../../../engine/api/fault-search.ts";
+import { type LabConfig, labRunConfig } from "../../../engine/api/lock-labs.ts";
 import type { Pass } from "../../views/report/pass.ts";
 import { searchInPool } from "./worker.ts";
 

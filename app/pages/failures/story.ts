@@ -1,8 +1,7 @@
 /** Turns a run of the search into a story, with captions that lead from the fault to the failure. */
-import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/annotate.ts";
+import { type Annotation, ANNOTATION_LIMITS, type Caption, narrate } from "../../../engine/api/narration.ts";
 import { clientName, type Micros, MS, type ProcessId, SECOND } from "../../../engine/index.ts";
-import type { LabFailure, LabTrialRun } from "../../../engine/fault-search.ts";
-import { narrate } from "../../../engine/narrator.ts";
+import type { LabFailure, LabTrialRun } from "../../../engine/api/fault-search.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize } from "../../i18n/messages.ts";
 import type { SharedRecording } from "../../playback/outgoing.ts";

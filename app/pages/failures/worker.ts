@@ -7,7 +7,7 @@ import {
   type LabTrial,
   type LabTrialResult,
   type LabTrialRun,
-} from "../../../engine/fault-search.ts";
+} from "../../../engine/api/fault-search.ts";
 import type { Searching } from "../../../engine/worker/searching.ts";
 import { connectSystems } from "../../playback/engine/connect-systems.ts";
 import type { Engine } from "../../playback/engine/engine.ts";

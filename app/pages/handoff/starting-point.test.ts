@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../../engine/index.ts";
-import { cluster, N1 } from "../../../engine/scenario/stories/story.ts";
+import { cluster, N1 } from "../../../engine/run/cases/case.ts";
 import type { Playback } from "../../playback/playback.ts";
 import { proposedSpan } from "../../playback/live/proposed-span.ts";
 import { fromSandbox } from "./starting-point.ts";

@@ -1,5 +1,5 @@
 /** The run and the captions with which the editor opens, for whatever is being played. */
-import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/annotate.ts";
+import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/api/narration.ts";
 import { type Micros, type RunRecording, SECOND, timingOf } from "../../../engine/index.ts";
 import {
   type Chapter,
@@ -10,7 +10,7 @@ import {
   type StoryScript,
   type TimeSpan,
   withTail,
-} from "../../../engine/replay.ts";
+} from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";
 import { outgoingRun, type SharedRecording, withSecrets } from "../../playback/outgoing.ts";
@@ -18,7 +18,7 @@ import type { Playback, RunView } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { replayAtStop } from "../../playback/replay/stops.ts";
 import { EXTRA_SECONDS_MAX } from "../../shared/link/annotation-schema.ts";
-import { focusOf } from "../../views/stage/stack/folded/rules.ts";
+import { focusOf } from "../../views/picture/layouts/folded/rules.ts";
 
 /** A writer may stop right after a fault, so the story then continues for this many election timeouts. */
 const TIMEOUTS_AFTER_FAULT = 4;

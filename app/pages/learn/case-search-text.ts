@@ -1,8 +1,8 @@
 /** A case's description is only a sentence or two, so the search also indexes what other pages say about the case. */
-import { COMPARISONS } from "../../../engine/lock-labs.ts";
-import type { CaseOutcome } from "../../../engine/outcomes.ts";
-import type { StoryScript } from "../../../engine/replay.ts";
-import { RULE_CASES } from "../../../engine/rule-cases.ts";
+import { COMPARISONS } from "../../../engine/api/lock-labs.ts";
+import type { CaseOutcome } from "../../../engine/api/catalogue.ts";
+import type { StoryScript } from "../../../engine/api/replay.ts";
+import { RULE_CASES } from "../../../engine/api/rule-cases.ts";
 import { CHINESE, ENGLISH } from "./messages.tsx";
 
 const translationsOf = (key: string): string[] => [ENGLISH, CHINESE].flatMap(({ sandbox }) => sandbox.find(key) ?? []);

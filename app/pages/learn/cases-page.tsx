@@ -1,5 +1,5 @@
 /** The table of cases, at `cases/`, and the links to it on Learn. */
-import type { CaseOutcome, RunInfo } from "../../../engine/outcomes.ts";
+import type { CaseOutcome, RunInfo } from "../../../engine/api/catalogue.ts";
 import { LAB_MESSAGES } from "../../views/live/panels/lab/messages.ts";
 import { axisFor } from "./axis.ts";
 import type { Page } from "./compare/compare-pages.tsx";

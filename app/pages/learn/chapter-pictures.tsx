@@ -1,6 +1,6 @@
 /** The five fixed pictures of Learn. A poster's text would be too small at this size. */
 import type { ReactNode } from "react";
-import type { CHAPTERS } from "../../../engine/outcomes.ts";
+import type { CHAPTERS } from "../../../engine/api/catalogue.ts";
 
 interface Place {
   readonly x: number;

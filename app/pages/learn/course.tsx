@@ -1,7 +1,7 @@
 /** The course on the page Learn. `search/course.ts` adds the reader's progress. */
 import { present } from "../../../engine/index.ts";
-import { CHAPTERS, type CourseStep, ESSENTIALS, type StoryOutcome } from "../../../engine/outcomes.ts";
-import { lengthOf, pathOfStep, timeScaleOf } from "../../../engine/replay.ts";
+import { CHAPTERS, type CourseStep, ESSENTIALS, type StoryOutcome } from "../../../engine/api/catalogue.ts";
+import { lengthOf, pathOfStep, timeScaleOf } from "../../../engine/api/replay.ts";
 import { END_CARD_PATH } from "../../shared/next-step.ts";
 import { ChallengeMark } from "../../shared/ui/challenge-mark.tsx";
 import { CHAPTER_PICTURES, StackPicture } from "./chapter-pictures.tsx";

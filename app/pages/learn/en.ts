@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { StoryEnding } from "../../../engine/outcomes.ts";
+import type { StoryEnding } from "../../../engine/api/catalogue.ts";
 import { roundedSeconds } from "./axis.ts";
 import { COMPARE_EN } from "./compare/en.ts";
 

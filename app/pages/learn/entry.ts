@@ -1,6 +1,6 @@
 /** The title, topic and description of a story (which has scenes) or a case (which has none). */
-import type { CaseOutcome, RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
-import { lengthOf, timeScaleOf } from "../../../engine/replay.ts";
+import type { CaseOutcome, RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/api/catalogue.ts";
+import { lengthOf, timeScaleOf } from "../../../engine/api/replay.ts";
 import { programName, variantName } from "../../views/live/panels/lab/names.ts";
 import type { CatalogStrings } from "./messages.tsx";
 

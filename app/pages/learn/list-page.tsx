@@ -1,6 +1,6 @@
 /** Learn, at `stories/`. `search/results.ts` fills the search results with copies of its rows. */
 import { SECOND } from "../../../engine/index.ts";
-import { courseOf, inCourseOrder, type LearnInput } from "../../../engine/outcomes.ts";
+import { courseOf, inCourseOrder, type LearnInput } from "../../../engine/api/catalogue.ts";
 import { CaseLinks } from "./cases-page.tsx";
 import { challengeEntries, Chapters, Course, Essentials, NextStep, Progress } from "./course.tsx";
 import { DOORS, doorEntries } from "./landing/pages.tsx";

@@ -1,5 +1,5 @@
 /** The lock programs and their code listings, as search results. */
-import { LAB_SYSTEMS } from "../../../engine/lock-labs.ts";
+import { LAB_SYSTEMS } from "../../../engine/api/lock-labs.ts";
 import { CHINESE, ENGLISH } from "./messages.tsx";
 import type { PageEntry } from "./rows.tsx";
 

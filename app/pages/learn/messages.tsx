@@ -3,7 +3,7 @@
  * the search covers both.
  */
 import type { ReactNode } from "react";
-import type { Localized } from "../../../engine/replay.ts";
+import type { Localized } from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { type Language, languageOf, loadLang } from "../../i18n/language.ts";
 import { localize, oneLine } from "../../i18n/messages.ts";

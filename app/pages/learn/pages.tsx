@@ -1,9 +1,14 @@
 /** The files of Learn and of the catalogue, for `scripts/build/catalogue.ts`. Only `search/` of this folder runs in a browser. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { assert } from "../../../engine/index.ts";
-import type { LearnInput, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { type Question, QUESTIONS } from "../../../engine/questions.ts";
-import type { StoryScript } from "../../../engine/replay.ts";
+import {
+  type LearnInput,
+  type Question,
+  QUESTIONS,
+  type RunOutcome,
+  type StoryOutcome,
+} from "../../../engine/api/catalogue.ts";
+import type { StoryScript } from "../../../engine/api/replay.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { endCardPage } from "./landing/end-card.tsx";
 import { indexFile } from "./search/index-files.ts";

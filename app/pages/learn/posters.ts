@@ -1,6 +1,6 @@
 /** Draws each story's images: its posters for embeds, its verdict for link previews, and an essential's first frame. */
 import { present } from "../../../engine/index.ts";
-import { ESSENTIALS, type RunOutcome } from "../../../engine/outcomes.ts";
+import { ESSENTIALS, type RunOutcome } from "../../../engine/api/catalogue.ts";
 import { clipOf } from "../../features/export/clip.ts";
 import { WIDE } from "../../features/export/draw/frame.ts";
 import { drawOpenings } from "../../features/export/openings.ts";

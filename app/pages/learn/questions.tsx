@@ -1,6 +1,6 @@
 /** The common questions: their list on Learn, their search results, and a page for each. */
 import { createElement } from "react";
-import { type Question, QUESTION_GROUPS, QUESTIONS } from "../../../engine/questions.ts";
+import { type Question, QUESTION_GROUPS, QUESTIONS } from "../../../engine/api/catalogue.ts";
 import { QUESTION } from "./search/ids.ts";
 import { Bilingual } from "./messages.tsx";
 import type { PageEntry } from "./rows.tsx";

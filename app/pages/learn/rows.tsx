@@ -1,6 +1,6 @@
 /** One row of the catalogue: a story's or case's description, thumbnail and verdict. */
 import type { Micros } from "../../../engine/index.ts";
-import type { RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/outcomes.ts";
+import type { RunOutcome, StoryEnding, StoryOutcome } from "../../../engine/api/catalogue.ts";
 import { backgroundOf } from "./case-search-text.ts";
 import { describeEnding, headingOf, isCase, minutesOf, extraSearchText, subtitleOf, textOf, toneOf } from "./entry.ts";
 import { Bilingual, CHINESE, ENGLISH, type Translate } from "./messages.tsx";

@@ -1,7 +1,7 @@
 /** The sliders on Learn. A card shows the run at the initial value, above a track with every value's outcome. */
 import { present } from "../../../engine/index.ts";
-import type { SliderCard } from "../../../engine/outcomes.ts";
-import type { StoryScript } from "../../../engine/replay.ts";
+import type { SliderCard } from "../../../engine/api/catalogue.ts";
+import type { StoryScript } from "../../../engine/api/replay.ts";
 import { Bilingual } from "./messages.tsx";
 import type { PageEntry } from "./rows.tsx";
 import { ReplayThumbnail } from "./thumbnail.tsx";

@@ -1,6 +1,6 @@
 /** The static pages at `story/ID/`: a case, a story's text for readers without JavaScript, and the 404 page. */
-import { COMPARISONS } from "../../../engine/lock-labs.ts";
-import type { CaseOutcome, RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
+import { COMPARISONS } from "../../../engine/api/lock-labs.ts";
+import type { CaseOutcome, RunOutcome, StoryOutcome } from "../../../engine/api/catalogue.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./cases-page.tsx";
 import { Bilingual } from "./messages.tsx";

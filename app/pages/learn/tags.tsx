@@ -1,7 +1,6 @@
 /** The title and meta tags of a static page, for search engines and link previews. */
 import { renderToStaticMarkup } from "react-dom/server";
-import type { RunOutcome } from "../../../engine/outcomes.ts";
-import type { Question } from "../../../engine/questions.ts";
+import { type Question, type RunOutcome } from "../../../engine/api/catalogue.ts";
 import { topicAndTitle } from "../../i18n/messages.ts";
 import { storyPath } from "../../shared/url/site.ts";
 import { isStory, termOf, textOf, titleOf } from "./entry.ts";

@@ -1,7 +1,7 @@
 /** Small images of runs. Positions are percentages in attributes, because the page's policy allows no inline styles. */
 import { type Micros, present } from "../../../engine/index.ts";
-import type { RunOutcome, StoryOutcome } from "../../../engine/outcomes.ts";
-import { timeScaleOf } from "../../../engine/replay.ts";
+import type { RunOutcome, StoryOutcome } from "../../../engine/api/catalogue.ts";
+import { timeScaleOf } from "../../../engine/api/replay.ts";
 import {
   type LaneBand,
   layoutLane,

@@ -1,6 +1,6 @@
 /** Asks which challenge is to be marked. */
 import { useState } from "react";
-import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { FileButton } from "../../shared/ui/file-button.tsx";

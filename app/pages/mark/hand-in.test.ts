@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
 import { named, type NamedChallenge } from "../../shared/challenge/file.ts";
 import { builtIn } from "../../shared/challenge/open.ts";
 import { type LinkResult, packLink } from "../../shared/link/link.ts";

@@ -1,5 +1,5 @@
 /** Decides whether a link answers the challenge that is being marked. */
-import type { Challenge } from "../../../engine/challenge.ts";
+import type { Challenge } from "../../../engine/api/challenge.ts";
 import { isEqual } from "../../../engine/index.ts";
 import { localize } from "../../i18n/messages.ts";
 import { decodeChallenge, named, type NamedChallenge, withoutSolution } from "../../shared/challenge/file.ts";

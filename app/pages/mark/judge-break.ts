@@ -1,4 +1,4 @@
-import { actionsOf, type BreakChallenge, costOf, type Move } from "../../../engine/challenge.ts";
+import { actionsOf, type BreakChallenge, costOf, type Move } from "../../../engine/api/challenge.ts";
 import { localize } from "../../i18n/messages.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../playback/replay/challenge-player.ts";

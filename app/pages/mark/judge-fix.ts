@@ -1,6 +1,6 @@
-import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../engine/challenge.ts";
+import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../engine/api/challenge.ts";
 import { clientName } from "../../../engine/index.ts";
-import type { Untested } from "../../../engine/lock-labs.ts";
+import type { Untested } from "../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize } from "../../i18n/messages.ts";
 import { judgePass, prepareRepair, problemIn } from "../challenge/fix/check.ts";

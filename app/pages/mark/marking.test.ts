@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import type { Judgement, Move } from "../../../engine/challenge.ts";
+import type { Judgement, Move } from "../../../engine/api/challenge.ts";
 import { madeUpResults, madeUpRun } from "../../../engine/verify/search/testing.ts";
 import * as loader from "../../playback/engine/loader.ts";
 import { computeInPage } from "../../playback/testing.ts";

@@ -1,6 +1,6 @@
 /** Marks the rows of a list, one after another. */
 import { createStore } from "zustand/vanilla";
-import type { Move, Repair } from "../../../engine/challenge.ts";
+import type { Move, Repair } from "../../../engine/api/challenge.ts";
 import { yieldToEventLoop } from "../../../engine/worker/time-slices.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
 import { type Answer, fingerprintOf, type NamedChallenge } from "../../shared/challenge/file.ts";

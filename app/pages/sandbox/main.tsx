@@ -14,7 +14,7 @@ import { LiveFrame } from "../../views/live/stack/picture/frame.tsx";
 import type { FrameProps } from "../../views/live/stack/picture/headline-row.tsx";
 import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
 import { PictureView } from "../../views/live/stack/picture/view.tsx";
-import { useRuler } from "../../views/stage/stack/picture/use-ruler.ts";
+import { useRuler } from "../../views/picture/paint/use-ruler.ts";
 import css from "./frame.module.css";
 import EtcdStack from "../../views/live/stack/etcd/live-etcd.tsx";
 import { usePanelState } from "./panel-state.ts";

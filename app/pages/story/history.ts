@@ -1,5 +1,5 @@
 /** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
-import { stepOfStory } from "../../../engine/replay.ts";
+import { stepOfStory } from "../../../engine/api/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import { shownAnswer } from "../../playback/replay/predictions.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";

@@ -1,5 +1,5 @@
 /** Shows an image in the place of a lesson's picture until the page's scripts arrive. It runs in the page's head. */
-import { ESSENTIALS } from "../../../engine/outcomes.ts";
+import { ESSENTIALS } from "../../../engine/api/catalogue.ts";
 import { currentLang } from "../../i18n/store.ts";
 import { currentTheme, resolvedTheme } from "../../shared/ui/theme.ts";
 import { queryParam } from "../../shared/url/location.ts";

@@ -1,5 +1,5 @@
 /** All scenes of a story, chapter by chapter. Those that the reader has passed in this chapter also have their text. */
-import type { Edge, Localized } from "../../../engine/replay.ts";
+import type { Edge, Localized } from "../../../engine/api/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
 import { hidesTitles } from "../../playback/replay/predictions.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";

@@ -1,4 +1,4 @@
-import type { Staging } from "../../../engine/replay.ts";
+import type { Staging } from "../../../engine/api/replay.ts";
 import type { Topic } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 

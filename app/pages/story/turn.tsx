@@ -1,5 +1,5 @@
 /** What the headline says about a turn, which is a scene that asks the reader to act. */
-import { type EvaluatedTurn, isSuggestedAction } from "../../../engine/replay.ts";
+import { type EvaluatedTurn, isSuggestedAction } from "../../../engine/api/replay.ts";
 import { isOver } from "../../playback/replay/state.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";

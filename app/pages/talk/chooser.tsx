@@ -1,7 +1,7 @@
 /** The story picker, shown when a talk's URL names no valid story. */
 import { TOPICS } from "virtual:stories/topics";
 import { useState } from "react";
-import { controlStoryId } from "../../../engine/replay.ts";
+import { controlStoryId } from "../../../engine/api/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { describeFileProblem } from "../../views/file-problem.ts";

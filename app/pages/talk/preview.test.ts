@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { bundleOfRun } from "../../playback/own-story.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
 import { computeInPage } from "../../playback/testing.ts";
-import { ScriptedRun } from "../../views/stage/stack/testing.ts";
+import { ScriptedRun } from "../../views/picture/testing.ts";
 import { ENGLISH } from "../../views/stage/words/strings.ts";
 import { previewOf } from "./preview.ts";
 

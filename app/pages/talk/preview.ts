@@ -1,5 +1,5 @@
 /** Lists the events that the next key press will play, for the speaker's window. */
-import { layOut, playbackTimeAt, type Replay, segmentAt, timeScaleOf } from "../../../engine/replay.ts";
+import { layOut, playbackTimeAt, type Replay, segmentAt, timeScaleOf } from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
-import type { EvaluatedPrediction } from "../../../engine/replay.ts";
+import type { EvaluatedPrediction } from "../../../engine/api/replay.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { shownQuestion } from "../../playback/replay/predictions.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";

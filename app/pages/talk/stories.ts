@@ -1,4 +1,4 @@
-import { controlStoryId } from "../../../engine/replay.ts";
+import { controlStoryId } from "../../../engine/api/replay.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import { isLink } from "../../shared/link/fragment.ts";

@@ -14,8 +14,8 @@ import {
   type RunSpec,
   type RunUpdate,
 } from "../../../engine/index.ts";
-import { labOf, who } from "../../../engine/labs/stories/parts.ts";
-import { labRunConfig } from "../../../engine/lock-labs.ts";
+import { labOf, who } from "../../../engine/labs/cases/parts.ts";
+import { labRunConfig } from "../../../engine/api/lock-labs.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { decodeLink, encodeLink } from "../../shared/link/link.ts";
 import { type Engine, EngineFailure } from "../engine/engine.ts";

@@ -1,5 +1,5 @@
 import { type Micros, SECOND } from "../../../engine/index.ts";
-import type { TimeSpan } from "../../../engine/replay.ts";
+import type { TimeSpan } from "../../../engine/api/replay.ts";
 
 /** A run up to this length is exported whole. */
 const SHORT: Micros = 45 * SECOND;

@@ -1,17 +1,17 @@
 /** The player with the real engine, and frames that come when the test says so. */
 import { assert, describe, expect, it } from "vitest";
 import { type Account, BELIEFS, type Command, type ProcessId, SECOND, isFault } from "../../../engine/index.ts";
-import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../engine/lock-labs.ts";
+import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../engine/api/lock-labs.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { inPageCoordinator } from "../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { defaultLab } from "../../../engine/verify/search/default-search.ts";
 import { fenceBefore, pauseBeforeWrite, resumeAfterRead } from "../../views/live/lock/guided-offer.ts";
 import { type StaleWriteStep, staleWriteStep } from "../../views/live/lock/stale-write.ts";
-import { etcdStack } from "../../views/stage/stack/etcd/stack.ts";
+import { etcdStack } from "../../views/picture/systems/etcd/stack.ts";
 import { leaseFill } from "../../views/stage/timeline/bands.ts";
-import { currentStep } from "../../views/stage/stack/chain.ts";
-import { chainOf } from "../../views/stage/stack/etcd/chains.ts";
+import { currentStep } from "../../views/picture/model/chain.ts";
+import { chainOf } from "../../views/picture/systems/etcd/chains.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import { linkOf } from "../testing.ts";
 import { hasStoppedItself, originOf, shownView, subjectOf } from "../store/selectors.ts";

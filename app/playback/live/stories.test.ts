@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { runPlot } from "../../../engine/story/run-plot.ts";
 import { isAsWritten, storyNamed } from "./stories.ts";
 

@@ -1,7 +1,7 @@
 /** Finds the story that a URL or link names. This module loads on demand, because it imports every story. */
 import { nearestId, isEqual, type Recorded, type RunSpec, SECOND } from "../../../engine/index.ts";
-import { ALL_STORIES, declarationOf } from "../../../engine/lock-labs.ts";
-import { plotOf, type Story } from "../../../engine/replay.ts";
+import { ALL_STORIES, declarationOf } from "../../../engine/api/lock-labs.ts";
+import { plotOf, type Story } from "../../../engine/api/replay.ts";
 import type { LoadedStory } from "../store/run-state.ts";
 import { exerciseLabels } from "../../shared/link/labels.ts";
 

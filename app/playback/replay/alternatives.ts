@@ -7,7 +7,7 @@ import {
   type RecordedAction,
   type ScriptedStory,
   solutionOf,
-} from "../../../engine/replay.ts";
+} from "../../../engine/api/replay.ts";
 import { type ActionKind, type BranchLabel, type ComparedRuns, isFault, kindOf } from "../branching.ts";
 import type { Compute } from "../playback.ts";
 import type { ReplayState } from "./state.ts";

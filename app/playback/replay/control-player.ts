@@ -10,7 +10,7 @@ import {
   type RecordedControl,
   type Replay,
   TRIALS,
-} from "../../../engine/replay.ts";
+} from "../../../engine/api/replay.ts";
 import type { Compute, RunInfo, StoryBundle } from "../playback.ts";
 import type { ControlPlayback, PresentationOptions, SliderState } from "./controls.ts";
 import { Presentation } from "./presentation.ts";

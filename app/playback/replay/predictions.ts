@@ -1,6 +1,6 @@
 /** What a lesson or a talk shows of a prediction: first its question, and then its answer. */
 import type { Micros } from "../../../engine/index.ts";
-import type { EvaluatedPrediction } from "../../../engine/replay.ts";
+import type { EvaluatedPrediction } from "../../../engine/api/replay.ts";
 import { isAsking, questionRest, type ReplayState, sceneStill } from "./state.ts";
 
 /** It takes the caption's place, and stays there while the run travels to the scene that it is about. */

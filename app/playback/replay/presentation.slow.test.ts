@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present, type ProcessId } from "../../../engine/index.ts";
-import { activeLeader, serversAt } from "../../../engine/replay.ts";
+import { activeLeader, serversAt } from "../../../engine/api/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { computeInPage } from "../testing.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";

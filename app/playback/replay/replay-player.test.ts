@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type ProcessId, SECOND } from "../../../engine/index.ts";
-import { programsAt } from "../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { programsAt } from "../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { FAILURE_DETECTION } from "../../../engine/story/scripts/locks/failure-detection.ts";
 import { TWO_OWNERS } from "../../../engine/story/scripts/locks/two-owners.ts";

@@ -1,5 +1,5 @@
 import type { Micros, StepKind } from "../../../engine/index.ts";
-import { instantsOf, type Replay, spansOf } from "../../../engine/replay.ts";
+import { instantsOf, type Replay, spansOf } from "../../../engine/api/replay.ts";
 
 /** A replay has only the events that its stage shows. */
 export function stepTimes(replay: Replay, kind: StepKind): Micros[] {

@@ -1,6 +1,6 @@
 import { useStore } from "zustand";
 import { useShallow } from "zustand/react/shallow";
-import { drawnTime } from "../../../engine/replay.ts";
+import { drawnTime } from "../../../engine/api/replay.ts";
 import { usePlayback } from "../use.ts";
 import type { ReplayPlayback } from "./controls.ts";
 import type { ReplayState } from "./state.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG, type Delta, MS, type RecordedStory, SECOND } from "../../../engine/index.ts";
-import { Run } from "../../../engine/scenario/run.ts";
-import { ALL_SYSTEMS } from "../../../engine/scenario/systems.ts";
+import { Run } from "../../../engine/run/run.ts";
+import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordOf } from "../../../engine/story/record.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
 

@@ -11,7 +11,7 @@ import {
   USUAL_COSTS,
   usualCommand,
   withChanges,
-} from "../../../engine/challenge.ts";
+} from "../../../engine/api/challenge.ts";
 import {
   BROKEN_RULES,
   type Command,
@@ -24,7 +24,7 @@ import {
   processIds,
   type RunConfig,
 } from "../../../engine/index.ts";
-import type { Plot } from "../../../engine/replay.ts";
+import type { Plot } from "../../../engine/api/replay.ts";
 import { CLIENTS_MAX, ConfigSchema } from "../link/schema.ts";
 import { factSchema } from "./fact-schema.ts";
 import { Changes, FieldError, invalid, listOf, read, readLock, text, TEXTS } from "./fields.ts";

@@ -1,8 +1,8 @@
 /** Every "Break it" challenge is solved by its solution, and neither by doing nothing nor by a plausible wrong attempt. */
 import { describe, expect, it } from "vitest";
-import { actionsOf, type BreakChallenge, costOf, goalTimes, type Move } from "../../../engine/challenge.ts";
-import { courseOf } from "../../../engine/outcomes.ts";
-import { activeLeader, holdsAt, instantsOf, lostWriteAt } from "../../../engine/replay.ts";
+import { actionsOf, type BreakChallenge, costOf, goalTimes, type Move } from "../../../engine/api/challenge.ts";
+import { courseOf } from "../../../engine/api/catalogue.ts";
+import { activeLeader, holdsAt, instantsOf, lostWriteAt } from "../../../engine/api/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { minimize } from "../../../engine/verify/minimize.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";

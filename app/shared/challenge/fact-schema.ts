@@ -1,7 +1,7 @@
 /** The facts that a challenge's goals may use. They are a part of the stories' vocabulary. */
 import * as v from "valibot";
 import { integer } from "../../../engine/index.ts";
-import type { Fact } from "../../../engine/replay.ts";
+import type { Fact } from "../../../engine/api/replay.ts";
 
 /** Each level multiplies the facts that are evaluated at every instant of the run. */
 const DEPTH_MAX = 3;

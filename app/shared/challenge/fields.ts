@@ -1,9 +1,9 @@
 /** The fields that both kinds of challenge have, and how a mistake in any field is reported. */
 import * as v from "valibot";
-import { DECLARED, declarationOf, labWith } from "../../../engine/challenge.ts";
+import { DECLARED, declarationOf, labWith } from "../../../engine/api/challenge.ts";
 import { present } from "../../../engine/index.ts";
-import type { LabConfig } from "../../../engine/lock-labs.ts";
-import { CARDS_MAX, type Localized } from "../../../engine/replay.ts";
+import type { LabConfig } from "../../../engine/api/lock-labs.ts";
+import { CARDS_MAX, type Localized } from "../../../engine/api/replay.ts";
 import { LabSchema } from "../link/schema.ts";
 import type { LinkProblem } from "../problem.ts";
 

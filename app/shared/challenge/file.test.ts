@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { describeFileProblem } from "../../views/file-problem.ts";
-import { actionsOf, CHALLENGE_FILES } from "../../../engine/challenge.ts";
-import { courseOf } from "../../../engine/outcomes.ts";
+import { actionsOf, CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
+import { courseOf } from "../../../engine/api/catalogue.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { isChallengeLink } from "../link/fragment.ts";
 import { packLink } from "../link/link.ts";

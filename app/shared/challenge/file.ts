@@ -2,7 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import type { Challenge, Move, Repair } from "../../../engine/challenge.ts";
+import type { Challenge, Move, Repair } from "../../../engine/api/challenge.ts";
 import { decodeText, integer } from "../../../engine/index.ts";
 import { bytesOf } from "../link/bytes-of.ts";
 import { type LinkResult, packLink, refuse, unpackLink } from "../link/link.ts";

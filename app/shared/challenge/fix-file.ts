@@ -1,9 +1,9 @@
 /** Reads the file of a "Fix it" challenge. */
 import * as v from "valibot";
-import { type FixChallenge, labOfChoices, type Repair, withChanges } from "../../../engine/challenge.ts";
+import { type FixChallenge, labOfChoices, type Repair, withChanges } from "../../../engine/api/challenge.ts";
 import { integer, SOURCE_MAX } from "../../../engine/index.ts";
-import type { CardRow, FailureKind } from "../../../engine/fault-search.ts";
-import type { LabConfig } from "../../../engine/lock-labs.ts";
+import type { CardRow, FailureKind } from "../../../engine/api/fault-search.ts";
+import type { LabConfig } from "../../../engine/api/lock-labs.ts";
 import { Changes, invalid, listOf, read, readLab, readLock, text, TEXTS } from "./fields.ts";
 
 const FAULTS = [

@@ -1,8 +1,8 @@
 /** Every "Fix it" challenge is solved by its solution, and by no wrong attempt or trick. */
 import { describe, expect, it } from "vitest";
-import { faultsToSearch, type FixChallenge, judgeRepair, type Repair } from "../../../engine/challenge.ts";
+import { faultsToSearch, type FixChallenge, judgeRepair, type Repair } from "../../../engine/api/challenge.ts";
 import { labOfText } from "../../../engine/guest/testing.ts";
-import type { LabTrialResult } from "../../../engine/fault-search.ts";
+import type { LabTrialResult } from "../../../engine/api/fault-search.ts";
 import { searchOf } from "../../../engine/verify/search/testing.ts";
 import { labOfRepair } from "./fix-file.ts";
 import { challengesOf } from "./testing.ts";

@@ -1,5 +1,5 @@
 /** Finds the challenge that a URL, a link or a file names, and the answer that a link adds to it. */
-import { CHALLENGE_FILES, revisionsOf } from "../../../engine/challenge.ts";
+import { CHALLENGE_FILES, revisionsOf } from "../../../engine/api/challenge.ts";
 import { type Answer, decodeChallenge, named, type NamedChallenge, parseAnswer } from "./file.ts";
 import { type LinkResult, refuse } from "../link/link.ts";
 

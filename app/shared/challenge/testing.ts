@@ -1,4 +1,4 @@
-import { type Challenge, CHALLENGE_FILES } from "../../../engine/challenge.ts";
+import { type Challenge, CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
 import { parseChallenge } from "./file.ts";
 
 /** The course's challenges of one kind, by id. */

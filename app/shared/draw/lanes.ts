@@ -4,7 +4,7 @@
  * A band's outline shows what a client believes. Its fill shows how much of the lease is actually left.
  */
 import type { Micros } from "../../../engine/index.ts";
-import { isRest, lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/replay.ts";
+import { isRest, lengthOf, playbackTimeAt, type TimeScale, type TimeSpan } from "../../../engine/api/replay.ts";
 import type { BandKind } from "./band-kinds.ts";
 
 /** A value from 0 to 1 that changes linearly between its breaks, and may jump at them. */

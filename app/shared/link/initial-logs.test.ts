@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { expect, it } from "vitest";
-import { DEFAULT_CONFIG } from "../../../engine/scenario/config.ts";
+import { DEFAULT_CONFIG } from "../../../engine/run/config.ts";
 import { FIGURE_7 } from "../../../engine/story/scripts/raft/figure-7.ts";
 import { ConfigSchema } from "./schema.ts";
 

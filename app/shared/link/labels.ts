@@ -1,4 +1,4 @@
-import type { PartLabels, Staging } from "../../../engine/replay.ts";
+import type { PartLabels, Staging } from "../../../engine/api/replay.ts";
 
 /** The names that an exercise gives its members, such as "(a)", in the members' order. An empty one stands for none. */
 export type Labels = readonly string[];

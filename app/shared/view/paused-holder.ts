@@ -1,6 +1,6 @@
 /** How far a paused client that believes in its lock is on its way to a lost update. */
 import type { LabClientView, LabView, ProcessId } from "../../../engine/index.ts";
-import { sampleOf } from "../../../engine/lock-labs.ts";
+import { sampleOf } from "../../../engine/api/lock-labs.ts";
 
 export const isAtWrite = (client: LabClientView, lab: LabView): boolean => sampleOf(client, lab, 0).write === "ready";
 

@@ -1,6 +1,6 @@
 /** Rebuilds the page's view of any moment from a replay's deltas. */
 import { BEAT, type MemberView, type Micros, present } from "../../../engine/index.ts";
-import { entryAt, type Replay, type ViewsReplay } from "../../../engine/replay.ts";
+import { entryAt, type Replay, type ViewsReplay } from "../../../engine/api/replay.ts";
 import { duringBeat } from "./beat.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "./mirror.ts";
 

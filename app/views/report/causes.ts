@@ -1,7 +1,12 @@
 /** What a failing run shows about its cause. The headline, the description and the offered fixes all rest on this. */
 import { type Micros, present, type ProcessId } from "../../../engine/index.ts";
-import { type InjectedLabFault, isRenewing, type LabFailure, type LabTrialRun } from "../../../engine/fault-search.ts";
-import { clientIds, type LabConfig, lockOf, paramsOf } from "../../../engine/lock-labs.ts";
+import {
+  type InjectedLabFault,
+  isRenewing,
+  type LabFailure,
+  type LabTrialRun,
+} from "../../../engine/api/fault-search.ts";
+import { clientIds, type LabConfig, lockOf, paramsOf } from "../../../engine/api/lock-labs.ts";
 
 export const labOf = ({ trial }: Pick<LabTrialRun, "trial">): LabConfig =>
   present(trial.spec.config.lab, "the lab of a trial");

@@ -1,6 +1,6 @@
 /** Describes a run of the search in sentences. Each clause rests on the run's faults, failures or account. */
 import { localize } from "../../i18n/messages.ts";
-import { narrate } from "../../../engine/narrator.ts";
+import { narrate } from "../../../engine/api/narration.ts";
 import {
   type Account,
   clientName,
@@ -17,8 +17,8 @@ import {
   type LabFailure,
   type LabFault,
   type LabTrialRun,
-} from "../../../engine/fault-search.ts";
-import { backingSystemOf, placeOf } from "../../../engine/lock-labs.ts";
+} from "../../../engine/api/fault-search.ts";
+import { backingSystemOf, placeOf } from "../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";

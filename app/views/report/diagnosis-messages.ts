@@ -1,5 +1,5 @@
 /** The words for each mistake and limit. `engine/guest/mistakes.slow.test.ts` applies each remedy to a sample. */
-import type { FailureKind, LimitKind, MistakeKind } from "../../../engine/fault-search.ts";
+import type { FailureKind, LimitKind, MistakeKind } from "../../../engine/api/fault-search.ts";
 import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { EN_SESSIONS, ZH_SESSIONS } from "./diagnosis-sessions.ts";

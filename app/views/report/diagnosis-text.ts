@@ -1,7 +1,7 @@
 /** Words a diagnosis, in the same way for the editor, the card and `lockstep check`. */
 import { clientName } from "../../../engine/index.ts";
-import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/fault-search.ts";
-import { clientIds, paramsOf } from "../../../engine/lock-labs.ts";
+import type { Diagnosis, FoundLimit, FoundMistake } from "../../../engine/api/fault-search.ts";
+import { clientIds, paramsOf } from "../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { labOf } from "./causes.ts";

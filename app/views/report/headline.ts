@@ -8,8 +8,8 @@ import {
   type LabFailure,
   type LabTrialRun,
   type PlacedCell,
-} from "../../../engine/fault-search.ts";
-import { declarationOf, type LabConfig } from "../../../engine/lock-labs.ts";
+} from "../../../engine/api/fault-search.ts";
+import { declarationOf, type LabConfig } from "../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { LOCK_MESSAGES } from "../stage/lock/messages.ts";
 import { aftermathOf, faultsBefore, labOf, neighbourIn, overrunOf } from "./causes.ts";

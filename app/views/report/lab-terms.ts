@@ -1,7 +1,7 @@
 /** The names that depend on the lab: what its main server is called. */
 import { lockNamed } from "../../../engine/index.ts";
-import { type CardCell, type CardRow, hasPrimary } from "../../../engine/fault-search.ts";
-import type { LabConfig } from "../../../engine/lock-labs.ts";
+import { type CardCell, type CardRow, hasPrimary } from "../../../engine/api/fault-search.ts";
+import type { LabConfig } from "../../../engine/api/lock-labs.ts";
 import type { SearchMessages, ServerRole } from "./messages.ts";
 
 export function serverRoleOf(lab: LabConfig): ServerRole {

@@ -6,7 +6,7 @@ import {
   type LabFault,
   type LabFaultKind,
   type SearchResults,
-} from "../../../engine/fault-search.ts";
+} from "../../../engine/api/fault-search.ts";
 import {
   declarationOf,
   lineOfStep,
@@ -15,7 +15,7 @@ import {
   paramsOf,
   programOf,
   switchedOffIn,
-} from "../../../engine/lock-labs.ts";
+} from "../../../engine/api/lock-labs.ts";
 import { listingId, listingOf } from "../live/panels/code/listings.ts";
 
 export interface Row {

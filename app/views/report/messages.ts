@@ -1,4 +1,4 @@
-import type { CardCell, CardRow, FailureKind, UntestedReason } from "../../../engine/fault-search.ts";
+import type { CardCell, CardRow, FailureKind, UntestedReason } from "../../../engine/api/fault-search.ts";
 import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 

@@ -1,4 +1,4 @@
-import type { LabPlan, SearchResults } from "../../../engine/fault-search.ts";
+import type { LabPlan, SearchResults } from "../../../engine/api/fault-search.ts";
 
 /** One pass over the jobs, with single faults or with pairs. */
 export interface Pass {

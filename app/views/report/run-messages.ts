@@ -1,6 +1,6 @@
 /** The phrases that describe one run of a search. A clause has no capital letter and no full stop. */
-import type { LabFaultKind, SetupName } from "../../../engine/fault-search.ts";
-import type { Place } from "../../../engine/lock-labs.ts";
+import type { LabFaultKind, SetupName } from "../../../engine/api/fault-search.ts";
+import type { Place } from "../../../engine/api/lock-labs.ts";
 import { lineEn, lineZh } from "../../i18n/lines.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { capitalized } from "./lab-terms.ts";

@@ -3,7 +3,14 @@ import { least } from "d3-array";
 import { curveStepAfter, line } from "d3-shape";
 import type { MouseEvent } from "react";
 import type { TimerRule } from "../../../engine/index.ts";
-import { clampedRatio, type Downtimes, DOWNTIME_MAX_MS, medianTrial, ranked, TRIALS } from "../../../engine/replay.ts";
+import {
+  clampedRatio,
+  type Downtimes,
+  DOWNTIME_MAX_MS,
+  medianTrial,
+  ranked,
+  TRIALS,
+} from "../../../engine/api/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
 import css from "./control.module.css";

@@ -8,7 +8,7 @@ import {
   isCampaigning,
   NO_DOWNTIMES,
   serversAt,
-} from "../../../engine/replay.ts";
+} from "../../../engine/api/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
 import { useReplayFrame, useReplayState } from "../../playback/replay/use.ts";

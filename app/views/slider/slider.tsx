@@ -2,7 +2,7 @@
 import { useId } from "react";
 import { useStore } from "zustand";
 import { present, SECOND } from "../../../engine/index.ts";
-import type { ControlValue, ScriptedStory } from "../../../engine/replay.ts";
+import type { ControlValue, ScriptedStory } from "../../../engine/api/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { ControlPlayback } from "../../playback/replay/controls.ts";
 import { useReplayState } from "../../playback/replay/use.ts";

@@ -1,5 +1,5 @@
 import type { PicturedSystem } from "../../../engine/index.ts";
-import type { Plot, Story, StoryScene } from "../../../engine/replay.ts";
+import type { Plot, Story, StoryScene } from "../../../engine/api/replay.ts";
 
 export type StagedStory = Pick<Story, "spec" | "hasStack" | "picture" | "script" | "reruns">;
 

@@ -3,7 +3,7 @@
  * complete. A component gets a view only from its loader, so one that is not there yet is waited for, never left out.
  */
 import { type ComponentType, use } from "react";
-import type { Plot } from "../../../engine/replay.ts";
+import type { Plot } from "../../../engine/api/replay.ts";
 import { loadOnce } from "../boundary/load-once.ts";
 import { allLayersOf, type Layers, type StagedStory } from "./layers.ts";
 
@@ -14,7 +14,7 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   members: loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers),
   outcomes: loadOnce(async () => (await import("./stage/outcomes.tsx")).Outcomes),
   etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
-  plain: loadOnce(async () => (await import("./stage/stack/story-plain.tsx")).StoryPlain),
+  plain: loadOnce(async () => (await import("./stage/stack/story-tour.tsx")).StoryPlain),
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
   zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),
   register: loadOnce(async () => (await import("./stage/stack/story-register.tsx")).StoryRegister),

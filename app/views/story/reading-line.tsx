@@ -1,5 +1,5 @@
 /** A still picture under Play looks stuck, so a line under the caption fills until the run goes on. */
-import { clampedRatio } from "../../../engine/replay.ts";
+import { clampedRatio } from "../../../engine/api/replay.ts";
 import { currentSegment, isResting, type ReplayState } from "../../playback/replay/state.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import css from "./reading-line.module.css";

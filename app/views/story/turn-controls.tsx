@@ -1,4 +1,4 @@
-import { openTurn, solutionOf } from "../../../engine/replay.ts";
+import { openTurn, solutionOf } from "../../../engine/api/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../stage/words/strings.ts";
 

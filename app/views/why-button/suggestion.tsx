@@ -1,5 +1,5 @@
 /** Suggests a question about the current moment, next to the button that opens the space-time diagram. */
-import type { Question } from "../../../engine/explain.ts";
+import type { Question } from "../../../engine/api/explain.ts";
 import { clientName } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Topic } from "../../playback/playback.ts";

@@ -1,6 +1,6 @@
 /** The controls that ask "why?". The page decides what answers them, so views do not depend on that feature. */
 import { createContext, type ReactNode, use } from "react";
-import type { Question } from "../../../engine/explain.ts";
+import type { Question } from "../../../engine/api/explain.ts";
 import { present } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { MenuEntry } from "../../shared/ui/menu.tsx";

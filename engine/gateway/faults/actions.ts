@@ -1,6 +1,6 @@
 /** Grammar rules for the action in a fault line, such as "isolate the leader". */
 import { type Micros, MILLION, MS } from "../../base/units.ts";
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import type { CommandMetadata, CommandTemplate } from "../../sim/commands/entry.ts";
 import { FSYNC_MAX, LATENCY_MAX } from "../../sim/commands/ranges.ts";
 import { COMMANDS } from "../../sim/commands/table.ts";

@@ -1,5 +1,5 @@
 /** Parses fault files and single fault lines into the scenario layer's `Fault`. */
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import { type Fault, targetsOf, type Trigger } from "../../verify/fault.ts";
 import type { Predicate } from "../../verify/predicate.ts";
 import { diagnose } from "./diagnose.ts";

@@ -1,6 +1,6 @@
 /** The grammar of a fault line. docs/reference/faults.md describes it for users. */
 import { type Micros, MS } from "../../base/units.ts";
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import { type Action, clientStopOf, type Fault, mainCommand, type Takeover, type Trigger } from "../../verify/fault.ts";
 import type { CallPattern } from "../../verify/client-call.ts";
 import { isLasting } from "../../verify/layers.ts";

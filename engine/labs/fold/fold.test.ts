@@ -8,7 +8,7 @@ import { outcomeOf } from "../../story/outcome/run.ts";
 import { applyPart } from "../../trace/part.ts";
 import { runLabCase } from "../../verify/lab-case.ts";
 import { LAB_CASES } from "../all-cases.ts";
-import type { LabCase } from "../story.ts";
+import type { LabCase } from "../case.ts";
 import { LabFold } from "./fold.ts";
 
 function storyOf(id: string): LabCase {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { callTrigger } from "../../gateway/faults/call-trigger.ts";
 import { readFaults } from "../../gateway/faults/file.ts";
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
+import { DEFAULT_CONFIG } from "../../run/config.ts";
 import { type CallList, selectorOf, VaryingNames } from "./evidence/calls.ts";
 import { type PlannedRun, plannedRunsOf, defaultTimeout, isInShard } from "./planned-runs.ts";
 import { clientPattern, keyPattern } from "./evidence/patterns.ts";

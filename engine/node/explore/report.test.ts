@@ -3,7 +3,7 @@ import { decodeFile } from "../../../app/shared/link/run-file.ts";
 import { SECOND } from "../../base/units.ts";
 import { HeadlessRun } from "../../gateway/headless-run.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { ALL_SYSTEMS } from "../../run/systems.ts";
 import { maskedRun, runFilePieces, unmaskedRun } from "../report.ts";
 import { Secrets } from "../secrets.ts";
 import { type PlannedRun, plannedRunsOf } from "./planned-runs.ts";

@@ -1,7 +1,7 @@
 /** The `story` of a failed run's file, which the page plays as scenes. docs/reference/story-files.md has the format. */
 import type { Injection } from "../../../bin/etcd.mjs";
 import { SECOND } from "../../base/units.ts";
-import type { RunToShare } from "../../scenario/run-file.ts";
+import type { RunToShare } from "../../run/run-file.ts";
 import type { Narrative } from "./narrative.ts";
 import { shortened } from "./output.ts";
 import type { Kind } from "./priority.ts";

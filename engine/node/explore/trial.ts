@@ -7,7 +7,7 @@ import { readFaults } from "../../gateway/faults/file.ts";
 import { clientSecretsOf } from "../../mask/clients.ts";
 import type { GatewayInput } from "../../gateway/protocol.ts";
 import { gatewaySpec } from "../../gateway/spec.ts";
-import type { RunToShare } from "../../scenario/run-file.ts";
+import type { RunToShare } from "../../run/run-file.ts";
 import { HeadlessCluster } from "../cluster.ts";
 import { checkOptions } from "../options.ts";
 import { ProcessTree } from "../process-tree.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import { A, at, B, labOf, LONG, who } from "../../labs/stories/parts.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { A, at, B, labOf, LONG, who } from "../../labs/cases/parts.ts";
+import { ALL_SYSTEMS } from "../../run/systems.ts";
 import { recordReplay } from "../record-replay.ts";
 import { paused } from "../scripts/facts.ts";
 import { labPlot } from "../scripts/locks/parts.ts";

@@ -1,7 +1,7 @@
 /** What a player may do in a "Break it" challenge, and what it costs. */
 import { isEqual } from "../../base/share.ts";
 import { inMicros, type Micros, SECOND } from "../../base/units.ts";
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import { type Command, type ProcessId, processIds } from "../../sim/command.ts";
 import { cutsAt } from "../../trace/account.ts";
 import { holdsAt, storeAt } from "../facts.ts";

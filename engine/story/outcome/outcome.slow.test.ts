@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import { A, at } from "../../labs/stories/parts.ts";
+import { A, at } from "../../labs/cases/parts.ts";
 import { caseNamed } from "../cases.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
 import { plotOf, type Story } from "../story.ts";

@@ -1,11 +1,11 @@
 /** The outcome of a story's run, as plain data for the story catalogue. Times are relative to the story's start. */
 import type { LabSystem } from "../../labs/catalog.ts";
 import type { Micros } from "../../base/units.ts";
-import type { Anomaly } from "../../scenario/stories/story.ts";
+import type { Anomaly } from "../../run/cases/case.ts";
 import type { LabSetup } from "../../systems/contract/config.ts";
 import type { Account } from "../../trace/account.ts";
 import type { Chapter } from "../chapter.ts";
-import type { SliderCard } from "../controls/card.ts";
+import type { SliderCard } from "../sliders/card.ts";
 import type { Replay } from "../replay.ts";
 import type { StoryScript } from "../story.ts";
 

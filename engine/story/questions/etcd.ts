@@ -1,6 +1,6 @@
 /** Questions about running etcd: cluster size, reads and leases. */
-import { A } from "../../labs/stories/parts.ts";
-import { N1, N3, N4 } from "../../scenario/stories/story.ts";
+import { A } from "../../labs/cases/parts.ts";
+import { N1, N3, N4 } from "../../run/cases/case.ts";
 import { never } from "../claims.ts";
 import { all } from "../facts.ts";
 import { PUT_DOES_NOT_RENEW, PUT_SETS_LEASE } from "../scripts/etcd/lease-and-leader.ts";

@@ -1,6 +1,6 @@
 /** Questions about distributed locks. */
-import { A, B } from "../../labs/stories/parts.ts";
-import { N1, N2, N3, N4, N5 } from "../../scenario/stories/story.ts";
+import { A, B } from "../../labs/cases/parts.ts";
+import { N1, N2, N3, N4, N5 } from "../../run/cases/case.ts";
 import { all } from "../facts.ts";
 import { down, paused } from "../scripts/facts.ts";
 import { expired, holds, NO_LOST_UPDATE, OVERLAP, waits, wronglyBelieves, wrote } from "../scripts/locks/parts.ts";

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import { present } from "../../base/assert.ts";
-import { A } from "../../labs/stories/parts.ts";
+import { A } from "../../labs/cases/parts.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
 import { chapterOf } from "../chapter.ts";
 import { always, never, type SceneClaim, temporalOf, violatedAt, witnessedAt } from "../claims.ts";
-import { CONTROLS } from "../controls/index.ts";
+import { CONTROLS } from "../sliders/index.ts";
 import { any, holdsAt, not } from "../facts.ts";
-import { unrecordedIn } from "../../harness/unrecorded.ts";
+import { unrecordedIn } from "../../../e2e/fixtures/unrecorded.ts";
 import type { Replay, TimeSpan } from "../replay.ts";
 import { confirmed, LEADERLESS } from "../scripts/facts.ts";
 import { solveChapter } from "../solved.ts";

@@ -1,5 +1,5 @@
 /** Questions about the Raft algorithm. */
-import { N1, N2, N3, N5 } from "../../scenario/stories/story.ts";
+import { N1, N2, N3, N5 } from "../../run/cases/case.ts";
 import { always, never } from "../claims.ts";
 import { all } from "../facts.ts";
 import { commitIndex, confirmed, copies, down, hasLog, LEADERLESS, leads } from "../scripts/facts.ts";

@@ -1,5 +1,5 @@
 /** Follows one lock client through the trace: its latest requests, the responses that have reached it, and its timer. */
-import type { Parts } from "../../scenario/fold/parts.ts";
+import type { Parts } from "../../run/fold/parts.ts";
 import { ProcessClock } from "../../sim/clock.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import type { AnyEvent, TraceEvent } from "../../sim/events.ts";

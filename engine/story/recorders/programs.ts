@@ -1,7 +1,7 @@
 /** Records the lock-lab part of a replay: the client programs and the lock queue. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ViewSample } from "../../scenario/fold/fold.ts";
+import type { ViewSample } from "../../run/fold/fold.ts";
 import { backingSystemOf, declarationOf, type LabSystem } from "../../labs/catalog.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";

@@ -1,6 +1,6 @@
 /** Records every message, note and vote of a run. */
 import type { Micros } from "../../base/units.ts";
-import type { ViewSample } from "../../scenario/fold/fold.ts";
+import type { ViewSample } from "../../run/fold/fold.ts";
 import type { MessageId, ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { Candidacy, Flight, Note, ViolationView } from "../../trace/view.ts";

@@ -2,7 +2,7 @@
 import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import type { Micros } from "../../base/units.ts";
 import type { EntryShown } from "../../replica/events.ts";
-import { cellOf } from "../../scenario/fold/logs.ts";
+import { cellOf } from "../../run/fold/logs.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { LogCell, MemberView } from "../../trace/view.ts";
 import type { TracedLog } from "../../verify/raft-log.ts";

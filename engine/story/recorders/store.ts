@@ -3,7 +3,7 @@
  * events from the trace, because the view drops and shortens all three.
  */
 import type { Micros } from "../../base/units.ts";
-import type { ViewSample } from "../../scenario/fold/fold.ts";
+import type { ViewSample } from "../../run/fold/fold.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { MvccChange } from "../../systems/etcd/core/mvcc/history.ts";

@@ -1,9 +1,9 @@
 /** Records the deltas that a live page would get, so that a replay shows what that page shows. */
 import { isEqual } from "../../base/share.ts";
 import type { Micros } from "../../base/units.ts";
-import type { RunSpec } from "../../scenario/config.ts";
-import { Fold } from "../../scenario/fold/fold.ts";
-import type { SystemRegistry } from "../../scenario/registry.ts";
+import type { RunSpec } from "../../run/config.ts";
+import { Fold } from "../../run/fold/fold.ts";
+import type { SystemRegistry } from "../../run/registry.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import { picturedIn } from "../../systems/all/views.ts";
 import type { Delta, MemberView, ViolationView } from "../../trace/view.ts";

@@ -1,4 +1,4 @@
-import type { MachineCheck } from "../../check/checks.ts";
+import type { MachineCheck } from "../../invariants/checks.ts";
 import { checkStore } from "../etcd/invariants.ts";
 
 /** Only etcd's store has events of its own to check. Kubernetes runs on it. */

@@ -1,6 +1,6 @@
 /** The configuration that a run passes to a system, and the metadata that a system declares. */
 import { MS } from "../../base/units.ts";
-import type { InvariantName } from "../../check/violation.ts";
+import type { InvariantName } from "../../invariants/violation.ts";
 import type { TimerRule } from "../../raft/timer-rule.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
 import type { Timing } from "../../trace/timing.ts";

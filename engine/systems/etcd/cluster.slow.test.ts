@@ -1,10 +1,10 @@
 /** Tests whole simulated etcd clusters through client connections. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { eventsOf, id, lease, N1, N2, N3, PLAIN, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
-import { DEFAULT_CONFIG, type RunConfig } from "../../scenario/config.ts";
-import { Run } from "../../scenario/run.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { eventsOf, id, lease, N1, N2, N3, PLAIN, ProbedCluster } from "../../../e2e/conformance/etcd/probe.ts";
+import { DEFAULT_CONFIG, type RunConfig } from "../../run/config.ts";
+import { Run } from "../../run/run.ts";
+import { ALL_SYSTEMS } from "../../run/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
 import type { EtcdError } from "./core/api/errors.ts";

@@ -1,10 +1,10 @@
 /** Emergencies, played through at the console of a cluster with a busy client. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { id, N2, N3 } from "../../harness/conformance/etcd/probe.ts";
-import { DEFAULT_CONFIG, type RunSpec } from "../../scenario/config.ts";
-import { Run } from "../../scenario/run.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { id, N2, N3 } from "../../../e2e/conformance/etcd/probe.ts";
+import { DEFAULT_CONFIG, type RunSpec } from "../../run/config.ts";
+import { Run } from "../../run/run.ts";
+import { ALL_SYSTEMS } from "../../run/systems.ts";
 import type { Command, ConsoleInput } from "../../sim/command.ts";
 import type { EtcdOptions } from "./about.ts";
 import { fillLine, joinLine, restoreLine, saveLine } from "./core/ctl/server/command-lines.ts";

@@ -1,8 +1,8 @@
 /** Behaviour under faults that the recorded fault matrix cannot produce: partitions, and lossy or slow links. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { lease, N1, N2, N3, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
+import { lease, N1, N2, N3, ProbedCluster } from "../../../e2e/conformance/etcd/probe.ts";
+import { DEFAULT_CONFIG } from "../../run/config.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { etcdError } from "./core/api/errors.ts";
 import type * as m from "./core/api/messages.ts";

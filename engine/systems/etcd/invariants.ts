@@ -1,8 +1,8 @@
 /** The invariants on answers and state machines, for members that run etcd's store. */
 import { mixString } from "../../base/hash.ts";
-import type { ClusterModel } from "../../check/cluster.ts";
-import type { MemberModel } from "../../check/member.ts";
-import { violated, type ViolatedInvariant } from "../../check/violation.ts";
+import type { ClusterModel } from "../../invariants/cluster.ts";
+import type { MemberModel } from "../../invariants/member.ts";
+import { violated, type ViolatedInvariant } from "../../invariants/violation.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 
 type EventOf<Type extends AnyEvent["type"]> = Extract<AnyEvent, { type: Type }>;

@@ -1,7 +1,7 @@
 /** What changed between etcd's releases and can be seen by a client. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
-import { id, N1, ProbedCluster } from "../../harness/conformance/etcd/probe.ts";
+import { id, N1, ProbedCluster } from "../../../e2e/conformance/etcd/probe.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import * as m from "./core/api/messages.ts";
 import { create } from "./core/api/proto.ts";

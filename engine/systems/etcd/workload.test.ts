@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
 import { etcdClientConfig } from "./core/client/config.ts";
 import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
-import { simulatorConfig } from "../../scenario/build.ts";
-import { DEFAULT_CONFIG } from "../../scenario/config.ts";
+import { simulatorConfig } from "../../run/build.ts";
+import { DEFAULT_CONFIG } from "../../run/config.ts";
 import { InlineHost } from "../../sim/host.ts";
 import { Simulator, type SimulatorConfig } from "../../sim/simulator.ts";
 import { TraceHash } from "../../trace/hash.ts";
-import { FakeEtcd, FakeStore, NO_BUGS } from "../../harness/fake-etcd.ts";
+import { FakeEtcd, FakeStore, NO_BUGS } from "../../../e2e/fixtures/fake-etcd.ts";
 
 const END = 6 * SECOND;
 

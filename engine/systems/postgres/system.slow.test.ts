@@ -1,8 +1,8 @@
 /** What no recording shows: silence on the network, the monitor, and the terminals. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import { A, at, B, C, N1, N2, N3, who } from "../../labs/stories/parts.ts";
-import { A_HOLDS_B_WAITS, crashAt, cutOff, psql, sqlCase, sqlLab } from "../../labs/stories/postgres.ts";
+import { A, at, B, C, N1, N2, N3, who } from "../../labs/cases/parts.ts";
+import { A_HOLDS_B_WAITS, crashAt, cutOff, psql, sqlCase, sqlLab } from "../../labs/cases/postgres.ts";
 import { runLabCase } from "../../verify/lab-case.ts";
 import { lockScenario } from "../../verify/fuzz/locks.ts";
 import { run } from "../../verify/run.ts";

@@ -1,7 +1,7 @@
 /** Detects the visible consequence of a broken Raft rule in a register cluster, such as a lost write. */
 import type { Micros } from "../../base/units.ts";
 import type { EntryShown } from "../../replica/events.ts";
-import type { Anomaly } from "../../scenario/stories/story.ts";
+import type { Anomaly } from "../../run/cases/case.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { TraceEvent } from "../../sim/events.ts";
 import type { State } from "../state.ts";

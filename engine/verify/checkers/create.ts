@@ -1,7 +1,7 @@
 /** Creates the checker for each kind of scenario property. */
 import { present } from "../../base/assert.ts";
-import { Checks } from "../../check/checks.ts";
-import { invariantsOf } from "../../scenario/invariants.ts";
+import { Checks } from "../../invariants/checks.ts";
+import { invariantsOf } from "../../run/invariants.ts";
 import type { LabObserver } from "../lab.ts";
 import type { Property, Scenario } from "../scenario.ts";
 import type { Simulation } from "../simulation.ts";

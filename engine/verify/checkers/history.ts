@@ -1,5 +1,5 @@
 /** Checks an etcd workload's history: linearizability, serializable reads and watch guarantees. */
-import { EtcdHistory } from "../../systems/etcd/check/history.ts";
+import { EtcdHistory } from "../../systems/etcd/invariants/history.ts";
 import type { Checker } from "./checker.ts";
 
 export function historyChecker(): Checker {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { RESOURCE } from "../../labs/config.ts";
-import { A, B, labOf, who } from "../../labs/stories/parts.ts";
+import { A, B, labOf, who } from "../../labs/cases/parts.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { AnyEvent } from "../../sim/events.ts";
 import { LabObserver } from "../lab.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import { Run } from "../../scenario/run.ts";
+import { Run } from "../../run/run.ts";
 import { TraceHash } from "../../trace/hash.ts";
 import { run } from "../run.ts";
 import { fuzzCluster } from "./cluster.ts";

@@ -1,7 +1,7 @@
 /** One fuzz run of a Raft or etcd cluster. The seed determines the config, the workload and the faults. */
 import { type Rng, rngFor } from "../../base/rng.ts";
 import { type Micros, MS } from "../../base/units.ts";
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import { pick } from "../../sim/commands/random-fault.ts";
 import type { SystemName } from "../../systems/all/about.ts";
 import { type TimingProfile, TIMINGS } from "../../systems/contract/config.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import type { SystemRegistry } from "../../scenario/registry.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
-import { FakeEtcd, FakeStore, type BugRates, NO_BUGS } from "../../harness/fake-etcd.ts";
+import type { SystemRegistry } from "../../run/registry.ts";
+import { ALL_SYSTEMS } from "../../run/systems.ts";
+import { FakeEtcd, FakeStore, type BugRates, NO_BUGS } from "../../../e2e/fixtures/fake-etcd.ts";
 import { fuzzCluster } from "./cluster.ts";
 
 /** One fake member, n1, which keeps its store through crashes. */

@@ -1,6 +1,6 @@
 /** The fault generators that commands declare in their metadata. Every fuzzer draws from this list. */
 import type { Rng } from "../../base/rng.ts";
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import type { Command } from "../../sim/command.ts";
 import type { CommandMetadata } from "../../sim/commands/entry.ts";
 import type { CommandGenerator, RandomFault } from "../../sim/commands/random-fault.ts";

@@ -8,8 +8,8 @@ import { declarationOf, DECLARED, type DeclaredProgram } from "../../labs/catalo
 import { clientIds, DEFAULT_PARAMS, type LabConfig } from "../../labs/config.ts";
 import type { Between } from "../../labs/lock.ts";
 import { programNamed } from "../../labs/systems.ts";
-import { invariantsOf } from "../../scenario/invariants.ts";
-import { labRunConfig } from "../../scenario/labs.ts";
+import { invariantsOf } from "../../run/invariants.ts";
+import { labRunConfig } from "../../run/labs.ts";
 import { pick } from "../../sim/commands/random-fault.ts";
 import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";

@@ -6,7 +6,7 @@
  */
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
-import type { RunConfig } from "../../scenario/config.ts";
+import type { RunConfig } from "../../run/config.ts";
 import type { Command, ProcessId } from "../../sim/command.ts";
 import { pick, type RandomFault, type RandomFaultContext } from "../../sim/commands/random-fault.ts";
 import { NEVER } from "../../sim/sim-process.ts";

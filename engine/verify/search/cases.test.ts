@@ -5,7 +5,7 @@
 import { expect, it } from "vitest";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import { sampleOf } from "../../../scripts/test/sample.ts";
-import { failingCaseOf } from "../../harness/case-failures.ts";
+import { failingCaseOf } from "../../../e2e/fixtures/case-failures.ts";
 import { DECLARED } from "../../labs/catalog.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { ALL_STORIES } from "../../story/catalog.ts";

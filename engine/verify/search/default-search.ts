@@ -4,7 +4,7 @@ import { isEqual } from "../../base/share.ts";
 import { declarationOf } from "../../labs/catalog.ts";
 import { type Fencing, fencingOf, type LabConfig, withFencing } from "../../labs/config.ts";
 import { withProgram } from "../../labs/form.ts";
-import { labOf } from "../../labs/stories/parts.ts";
+import { labOf } from "../../labs/cases/parts.ts";
 import { RECORDED_CARDS } from "./recorded-cards.ts";
 import { type CardRow, type PlacedCell, PROPERTIES, type Verdict } from "./report-card.ts";
 

@@ -1,7 +1,7 @@
 /** Searches for tests, and for recording the report cards. */
 import type { LabConfig } from "../../labs/config.ts";
-import { labRunConfig } from "../../scenario/labs.ts";
-import { ALL_SYSTEMS } from "../../scenario/systems.ts";
+import { labRunConfig } from "../../run/labs.ts";
+import { ALL_SYSTEMS } from "../../run/systems.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import { defaultLab, RECORDED_SEED } from "./default-search.ts";
 import { LabSearch } from "./lab/search.ts";

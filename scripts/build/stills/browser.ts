@@ -4,7 +4,7 @@
  */
 import { parseHTML } from "linkedom";
 import type { FontWidth } from "../../../app/pages/home/still/file.ts";
-import type { Room } from "../../../app/views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../app/views/picture/scene/layout.ts";
 import { widthInDejaVu, widthInInter } from "../text-width.ts";
 
 export interface Screen {

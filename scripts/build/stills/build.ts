@@ -10,7 +10,7 @@ import { placeIn } from "../../../app/pages/home/still/room.ts";
 import { differsOnlyInLengths, makeStretchy } from "../../../app/pages/home/still/stretch.ts";
 import { nearestWindow } from "../../../app/pages/home/still/windows.ts";
 import { CLEARANCE } from "../../../app/views/live/stack/picture/measures.ts";
-import type { Room } from "../../../app/views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../app/views/picture/scene/layout.ts";
 import { readJson, readText, write } from "../../lib/files.ts";
 import type { Job } from "../targets.ts";
 import type { Screen } from "./browser.ts";

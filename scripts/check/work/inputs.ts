@@ -1,7 +1,7 @@
 /** Input that tends to make a parser slow: a few pieces of its own syntax, repeated until the text has a given size. */
 import { deflateRawSync } from "node:zlib";
 import * as fc from "fast-check";
-import { DEFAULT_CONFIG } from "../../../engine/scenario/config.ts";
+import { DEFAULT_CONFIG } from "../../../engine/run/config.ts";
 import type { Parsers } from "./parsers.ts";
 
 /** Parts at odd indexes are repeated. `§` stands for the number of the repetition. */

@@ -1,6 +1,6 @@
 /** A lock client's card, for the images that do not show the whole stack. */
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
-import { centreOf } from "../../../views/stage/stack/picture/geometry.ts";
+import { centreOf } from "../../../views/picture/marks/geometry.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, twoLines } from "./text.ts";
 

@@ -1,5 +1,5 @@
 /** Outlines the part of the stage that a caption points at. */
-import type { PartLabels, RecordField } from "../../../../engine/replay.ts";
+import type { PartLabels, RecordField } from "../../../../engine/api/replay.ts";
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
 import type { DrawStyle } from "./style.ts";

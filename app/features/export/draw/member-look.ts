@@ -1,7 +1,7 @@
 /** A member's colours, crown and term, which all of its drawings in an exported image share. */
 import { circle, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { hasCrown, type MemberLook, type MemberModel } from "../../../views/stage/cluster/model.ts";
-import type { Point } from "../../../views/stage/stack/picture/geometry.ts";
+import type { Point } from "../../../views/picture/marks/geometry.ts";
 import { glyph } from "./parts.ts";
 import type { DrawStyle } from "./style.ts";
 import { text, widthOf } from "./text.ts";

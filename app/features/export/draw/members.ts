@@ -1,5 +1,5 @@
 /** Draws opened etcd members, for exported images. A narrow image opens only the member where the action is. */
-import { clusterAt, type ServerSnapshot } from "../../../../engine/replay.ts";
+import { clusterAt, type ServerSnapshot } from "../../../../engine/api/replay.ts";
 import { cellOf, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { memberModel } from "../../../views/stage/cluster/model.ts";
 import { INSIDE_MESSAGES } from "../../../views/stage/member/messages.ts";

@@ -1,9 +1,9 @@
 /** Draws a table of outcomes for an exported image. */
-import type { FilledTable } from "../../../../engine/replay.ts";
+import type { FilledTable } from "../../../../engine/api/replay.ts";
 import type { Shapes } from "../../../shared/draw/svg.ts";
-import type { Box } from "../../../views/stage/stack/picture/geometry.ts";
-import { blend, CARD_EDGE, type Mark, plate, type PlateLook } from "../../../views/stage/stack/picture/marks.ts";
-import { placeIn, words } from "../../../views/stage/stack/picture/pieces.ts";
+import type { Box } from "../../../views/picture/marks/geometry.ts";
+import { blend, CARD_EDGE, type Mark, plate, type PlateLook } from "../../../views/picture/marks/marks.ts";
+import { placeIn, words } from "../../../views/picture/marks/pieces.ts";
 import type { ImageFrame } from "./frame.ts";
 import { paintFaces } from "./stack/paint.ts";
 import type { DrawStyle } from "./style.ts";

@@ -1,13 +1,13 @@
 /** The small shapes that the parts of an image share. */
 import { type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
-import type { Point } from "../../../views/stage/stack/picture/geometry.ts";
+import type { Point } from "../../../views/picture/marks/geometry.ts";
 import {
   GLYPH_LINE,
   GLYPH_SIDE,
   type GlyphName,
   GLYPHS,
   type GlyphShape,
-} from "../../../views/stage/stack/picture/glyphs.ts";
+} from "../../../views/picture/marks/glyphs.ts";
 
 export const ROUND = { "stroke-linecap": "round", "stroke-linejoin": "round" };
 

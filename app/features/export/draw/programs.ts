@@ -8,7 +8,7 @@ import {
   type ProgramSnapshot,
   rowAt,
   wakeUpsAt,
-} from "../../../../engine/replay.ts";
+} from "../../../../engine/api/replay.ts";
 import { cellOf, type Rect, rect, type Shapes } from "../../../shared/draw/svg.ts";
 import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
 import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";

@@ -1,5 +1,5 @@
 /** Draws the lock's record and a client's notes, for exported images. */
-import type { RecordField } from "../../../../engine/replay.ts";
+import type { RecordField } from "../../../../engine/api/replay.ts";
 import { type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import type { ExchangeText } from "../../../views/story/stage/record/client-notes.ts";
 import type { RecordCell, RecordModel, RecordRow } from "../../../views/story/stage/record/record-model.ts";

@@ -1,6 +1,6 @@
 /** Draws a lock run's servers in a row, for exported images. */
 import { clientName, isDown } from "../../../../engine/index.ts";
-import { clusterAt, hostsAt } from "../../../../engine/replay.ts";
+import { clusterAt, hostsAt } from "../../../../engine/api/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { memberModel } from "../../../views/stage/cluster/model.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";

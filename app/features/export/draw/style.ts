@@ -1,5 +1,5 @@
 /** The language and colours of an exported image. The colours are the page's CSS tokens, converted to RGB. */
-import type { Localized } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";

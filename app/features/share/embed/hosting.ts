@@ -1,5 +1,5 @@
 /** Where an embed's files will live, and the command that writes them there. */
-import { controlStoryId } from "../../../../engine/replay.ts";
+import { controlStoryId } from "../../../../engine/api/replay.ts";
 import { isLocal, siteUrl } from "../../../shared/url/site.ts";
 import {
   type EmbedAttributes,

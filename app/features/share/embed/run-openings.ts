@@ -1,6 +1,6 @@
 /** The ways in which a story, a slider or a sandbox's run can be embedded. */
 import type { RunSpec } from "../../../../engine/index.ts";
-import { controlStoryId } from "../../../../engine/replay.ts";
+import { controlStoryId } from "../../../../engine/api/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import type { SharedLink } from "../../../playback/link.ts";

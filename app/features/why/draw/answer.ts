@@ -1,6 +1,6 @@
 /** Draws an answer: its causal chain as one line, and its numbered steps where they happened. */
 import { least, pairs, sum } from "d3-array";
-import { covers } from "../../../../engine/explain.ts";
+import { covers } from "../../../../engine/api/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { LOST } from "../../../views/live/cluster/glyphs.ts";
 import { drawPayload, drawGlyph, endpointsOf } from "./messages.ts";

@@ -1,5 +1,5 @@
 /** Draws the bands along the diagram's lanes. A band narrower than a pixel is widened, so it shows at every zoom. */
-import { type ChartInterval, intersects } from "../../../../engine/explain.ts";
+import { type ChartInterval, intersects } from "../../../../engine/api/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { BAND_LOOKS } from "../../../shared/draw/band-kinds.ts";

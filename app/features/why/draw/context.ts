@@ -1,6 +1,6 @@
 /** The layout of one rendering of the diagram, with its click targets and the space already used by labels. */
 import { cumsum, sum } from "d3-array";
-import type { Chart, ChartInterval, Spot } from "../../../../engine/explain.ts";
+import type { Chart, ChartInterval, Spot } from "../../../../engine/api/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";

@@ -1,5 +1,5 @@
 /** Draws the whole space-time diagram, from back to front. */
-import { covers } from "../../../../engine/explain.ts";
+import { covers } from "../../../../engine/api/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import type { Palette } from "../../../shared/ui/palette.ts";
 import { drawChain, drawSteps } from "./answer.ts";

@@ -1,5 +1,5 @@
 /** Draws the lanes' names, each server's log at both ends of the window, and the entries that changed between. */
-import { cell, covers } from "../../../../engine/explain.ts";
+import { cell, covers } from "../../../../engine/api/explain.ts";
 import { boxAt, segment } from "./renderer.ts";
 import { isFree, LOG_WIDTH, type DrawContext, truncateText } from "./context.ts";
 

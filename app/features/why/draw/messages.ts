@@ -1,5 +1,5 @@
 /** Draws the diagram's messages. As they get denser, they lose their icons, and then merge into shaded columns. */
-import { cell, type ChartMessage, OPEN } from "../../../../engine/explain.ts";
+import { cell, type ChartMessage, OPEN } from "../../../../engine/api/explain.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { GLYPHS, type GlyphStroke, LOST } from "../../../views/live/cluster/glyphs.ts";
 import { type DrawContext, isFree, truncateText, clampedX } from "./context.ts";

@@ -1,7 +1,7 @@
 /** Draws the time axis under the lanes, and below it an overview of the whole run with the visible window. */
 import { pairs, ticks, tickStep } from "d3-array";
 import { scaleLinear } from "d3-scale";
-import { type ChartInterval, covers } from "../../../../engine/explain.ts";
+import { type ChartInterval, covers } from "../../../../engine/api/explain.ts";
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { drawBar, placeRibbons } from "./bands.ts";
 import { type DrawContext, label } from "./context.ts";

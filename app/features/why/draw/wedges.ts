@@ -1,5 +1,5 @@
 /** Draws election timers and leases as wedges that show their remaining time, and fsyncs as bars. */
-import { cell, type ChartInterval, type Grant, intersects } from "../../../../engine/explain.ts";
+import { cell, type ChartInterval, type Grant, intersects } from "../../../../engine/api/explain.ts";
 import type { Micros } from "../../../../engine/index.ts";
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { type DrawContext, label, clampedX } from "./context.ts";

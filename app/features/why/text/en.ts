@@ -1,4 +1,4 @@
-import type { Sentences } from "../../../../engine/explain.ts";
+import type { Sentences } from "../../../../engine/api/explain.ts";
 import { MESSAGES } from "../../../views/why-button/messages.ts";
 
 /** English strings for the "Why?" diagram. Names, durations and entries arrive already formatted. */

@@ -1,11 +1,11 @@
 /** Describes a chart's events, faults and answers in the page's language. */
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
-import type { AnswerPhrase, ChartReader } from "../../../../engine/explain.ts";
+import type { AnswerPhrase, ChartReader } from "../../../../engine/api/explain.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { noteLine, noteText } from "../../../views/stage/headline/note-text.ts";
-import { describeViolation } from "../../../views/stage/headline/violation.ts";
+import { noteLine, noteText } from "../../../views/picture/headline/note-text.ts";
+import { describeViolation } from "../../../views/picture/headline/violation.ts";
 import type { FaultCheck } from "../dependencies.ts";
 import { EN } from "./en.ts";
 import { ZH } from "./zh.ts";

@@ -8,9 +8,9 @@ import {
   isUsualAction,
   type Offer,
   offerOf,
-} from "../../../../engine/challenge.ts";
+} from "../../../../engine/api/challenge.ts";
 import { processName } from "../../../../engine/index.ts";
-import type { Replay } from "../../../../engine/replay.ts";
+import type { Replay } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";

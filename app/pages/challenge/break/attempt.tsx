@@ -1,6 +1,6 @@
 /** Connects a "Break it" challenge to the site's page. */
 import { type ComponentType, useEffect, useLayoutEffect } from "react";
-import { actionsOf, type BreakChallenge, type Move, movesOf } from "../../../../engine/challenge.ts";
+import { actionsOf, type BreakChallenge, type Move, movesOf } from "../../../../engine/api/challenge.ts";
 import { isEqual } from "../../../../engine/index.ts";
 import { computeOnWorker } from "../../../playback/engine/loader.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../../playback/replay/challenge-player.ts";

@@ -2,7 +2,7 @@
 import { type ComponentType, type ReactNode, useRef } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { costOf, heldFor } from "../../../../engine/challenge.ts";
+import { costOf, heldFor } from "../../../../engine/api/challenge.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { Playback } from "../../../playback/playback.ts";
 import { PlaybackContext } from "../../../playback/use.ts";

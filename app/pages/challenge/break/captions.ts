@@ -1,9 +1,9 @@
 /** Words one instant of a run as the sandbox does: what arrived, what the receiver did, and what it sent. */
 import { type Micros, nameIn, type Note } from "../../../../engine/index.ts";
-import type { RecordedFlight, Replay } from "../../../../engine/replay.ts";
+import type { RecordedFlight, Replay } from "../../../../engine/api/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { FLIGHT_MESSAGES, flightName } from "../../../views/live/cluster/flight-labels.ts";
-import { noteText } from "../../../views/stage/headline/note-text.ts";
+import { noteText } from "../../../views/picture/headline/note-text.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 
 /** Empty if nothing happens at that instant. */

@@ -13,7 +13,7 @@ import {
   type Replay,
   storeAt,
   twoLeadersAt,
-} from "../../../../engine/replay.ts";
+} from "../../../../engine/api/replay.ts";
 
 type Evidence = {
   readonly [Is in Fact["is"]]?: (replay: Replay, at: Micros, fact: Fact & { readonly is: Is }) => Localized;

@@ -1,7 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { actionsOf, type BreakChallenge, type Move, ruleOutcome, withRulesOn } from "../../../../engine/challenge.ts";
-import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
+import {
+  actionsOf,
+  type BreakChallenge,
+  type Move,
+  ruleOutcome,
+  withRulesOn,
+} from "../../../../engine/api/challenge.ts";
+import { ALL_SYSTEMS } from "../../../../engine/run/systems.ts";
 import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import { parseChallenge } from "../../../shared/challenge/file.ts";
@@ -11,7 +17,7 @@ const EN = languageOf("en");
 
 /** A released file never changes. */
 function released(id: string): BreakChallenge {
-  const parsed = parseChallenge(JSON.parse(readFileSync(`e2e/links/release-2c5ae4ac/challenges/${id}.json`, "utf8")));
+  const parsed = parseChallenge(JSON.parse(readFileSync(`e2e/stored/runtime-1/challenges/${id}.json`, "utf8")));
   if (!parsed.ok || parsed.value.kind !== "break") throw new Error(id);
   return parsed.value;
 }

@@ -9,7 +9,7 @@ import {
   lostWriteAt,
   type Replay,
   serversAt,
-} from "../../../../engine/replay.ts";
+} from "../../../../engine/api/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { BOARD_MESSAGES } from "./messages.ts";
 

@@ -1,5 +1,5 @@
 import { useReplayState } from "../../../playback/replay/use.ts";
-import { describeViolation } from "../../../views/stage/headline/violation.ts";
+import { describeViolation } from "../../../views/picture/headline/violation.ts";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import css from "./board.module.css";
 import { explainFreshRead, explainKeptEntry } from "./explanations.ts";

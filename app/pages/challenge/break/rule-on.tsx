@@ -2,7 +2,7 @@
 import { localize } from "../../../i18n/messages.ts";
 import type { RuleOnRun } from "../../../playback/replay/challenge-player.ts";
 import { Button } from "../../../shared/ui/button.tsx";
-import { noteLine } from "../../../views/stage/headline/note-text.ts";
+import { noteLine } from "../../../views/picture/headline/note-text.ts";
 import css from "./board.module.css";
 import { evidenceOf } from "./evidence.ts";
 import { BOARD_MESSAGES } from "./messages.ts";

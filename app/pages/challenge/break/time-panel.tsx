@@ -1,9 +1,9 @@
 /** Play, step and rewind, the latest event in words, and the lanes with the player's faults. */
 import { use, useState } from "react";
 import { useStore } from "zustand";
-import { offerOf } from "../../../../engine/challenge.ts";
+import { offerOf } from "../../../../engine/api/challenge.ts";
 import { SECOND } from "../../../../engine/index.ts";
-import { narrate } from "../../../../engine/narrator.ts";
+import { narrate } from "../../../../engine/api/narration.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { isOver } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";

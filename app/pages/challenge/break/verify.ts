@@ -1,4 +1,4 @@
-import { actionsOf, type BreakChallenge, type Move } from "../../../../engine/challenge.ts";
+import { actionsOf, type BreakChallenge, type Move } from "../../../../engine/api/challenge.ts";
 import type { Compute } from "../../../playback/playback.ts";
 import { type ChallengePlayback, createChallengePlayback } from "../../../playback/replay/challenge-player.ts";
 import type { Rejection } from "../claims.tsx";

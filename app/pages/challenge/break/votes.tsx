@@ -1,5 +1,5 @@
 import type { Micros } from "../../../../engine/index.ts";
-import { isDetailed, type ProtocolReplay, serversAt, valueAt } from "../../../../engine/replay.ts";
+import { isDetailed, type ProtocolReplay, serversAt, valueAt } from "../../../../engine/api/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { TallyCard } from "../../../views/live/raft/tally-card.tsx";

@@ -1,8 +1,8 @@
 /** A "Fix it" challenge: the editor or the settings, and what the search makes of them. */
 import { type ComponentType, lazy, Suspense, useEffect, useState } from "react";
-import type { FixChallenge, Repair, Setting } from "../../../../engine/challenge.ts";
+import type { FixChallenge, Repair, Setting } from "../../../../engine/api/challenge.ts";
 import { clientName, isEqual } from "../../../../engine/index.ts";
-import { type LabConfig, lineOfStep, paramsOf, programOf, switchedOffIn } from "../../../../engine/lock-labs.ts";
+import { type LabConfig, lineOfStep, paramsOf, programOf, switchedOffIn } from "../../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";

@@ -1,6 +1,6 @@
 /** The steps of checking a repair, which the board and marking share. */
-import { type FixChallenge, type Judgement, judgeRepair, type Repair } from "../../../../engine/challenge.ts";
-import type { Untested } from "../../../../engine/lock-labs.ts";
+import { type FixChallenge, type Judgement, judgeRepair, type Repair } from "../../../../engine/api/challenge.ts";
+import type { Untested } from "../../../../engine/api/lock-labs.ts";
 import { labOfRepair } from "../../../shared/challenge/fix-file.ts";
 import { type Prepared, prepareProgram } from "../../failures/program.ts";
 import type { Pass } from "../../../views/report/pass.ts";

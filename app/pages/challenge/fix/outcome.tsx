@@ -1,6 +1,6 @@
 /** The run that shows why a repair fails. */
 import { useCallback, useState } from "react";
-import { type FailureKind, failureIn, type LabTrialResult } from "../../../../engine/fault-search.ts";
+import { type FailureKind, failureIn, type LabTrialResult } from "../../../../engine/api/fault-search.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { messageOf } from "../../../playback/engine/engine.ts";
 import { Button } from "../../../shared/ui/button.tsx";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { labOfText } from "../../../../engine/guest/testing.ts";
-import { sample } from "../../../../engine/harness/own-locks/samples.ts";
-import { confirmed, joinSource } from "../../../../engine/lock-labs.ts";
+import { sample } from "../../../../e2e/fixtures/own-locks/samples.ts";
+import { confirmed, joinSource } from "../../../../engine/api/lock-labs.ts";
 import { driverOf, type Prepared } from "../../failures/program.ts";
 import { specFor } from "../../failures/search.ts";
 import { refuseDriver } from "./refuse-driver.ts";

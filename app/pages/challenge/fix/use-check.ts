@@ -2,8 +2,8 @@
 import { useCallback, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../../engine/challenge.ts";
-import type { Untested } from "../../../../engine/lock-labs.ts";
+import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../../engine/api/challenge.ts";
+import type { Untested } from "../../../../engine/api/lock-labs.ts";
 import { useAsync } from "../../../shared/ui/use-async.ts";
 import type { Pass } from "../../../views/report/pass.ts";
 import { type Findings, type LabSpec, Search, STARTING } from "../../failures/search.ts";

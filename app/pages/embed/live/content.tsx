@@ -9,7 +9,7 @@ import { openParameters } from "../../../playback/live/open-url.ts";
 import { verdictOf } from "../../../shared/view/lock-facts.ts";
 import { patchRunState, readRunState } from "../../../playback/store/run-state.ts";
 import type { Mark } from "../../../sdk/protocol.ts";
-import { describeViolation } from "../../../views/stage/headline/violation.ts";
+import { describeViolation } from "../../../views/picture/headline/violation.ts";
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
 import { engine } from "../engine.ts";
 import { MESSAGES } from "../messages.ts";

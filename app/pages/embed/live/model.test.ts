@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, type ProcessId } from "../../../../engine/index.ts";
-import type { CaseOutcome } from "../../../../engine/outcomes.ts";
+import type { CaseOutcome } from "../../../../engine/api/catalogue.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { etcdMirror } from "../../../playback/store/testing.ts";
 import type { EmbedOptions } from "../options.ts";

@@ -1,6 +1,6 @@
 /** The decisions of a live embed that need neither an engine nor a document. */
 import { type Command, type Micros, type ProcessId, SPARE_TERMINALS, terminalsOf } from "../../../../engine/index.ts";
-import type { CaseOutcome } from "../../../../engine/outcomes.ts";
+import type { CaseOutcome } from "../../../../engine/api/catalogue.ts";
 import { submission } from "../../../playback/live/submit.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { RunState } from "../../../playback/store/run-state.ts";

@@ -2,7 +2,7 @@
 import { nearestId, type RunSpec } from "../../../../engine/index.ts";
 import { CASES } from "virtual:cases";
 import { NARRATED_STORIES } from "virtual:stories";
-import type { CaseOutcome } from "../../../../engine/outcomes.ts";
+import type { CaseOutcome } from "../../../../engine/api/catalogue.ts";
 import { languageOf } from "../../../i18n/language.ts";
 import { defineMessages, oneLine } from "../../../i18n/messages.ts";
 import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../../playback/live/subjects.ts";

@@ -1,5 +1,5 @@
 /** Chooses the windows that get a still. They follow from the layouts, so a new layout needs no new list. */
-import type { Room } from "../../../views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../views/picture/scene/layout.ts";
 import { zoomed } from "./room.ts";
 import { CLOSE, fits, type Limits, type StillName, TOLERABLE } from "./windows.ts";
 

@@ -1,6 +1,6 @@
 /** The files of the stills, which `scripts/build/stills` writes and the head of index.html requests. */
 import type { Lang } from "../../../i18n/lang.ts";
-import type { Room } from "../../../views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../views/picture/scene/layout.ts";
 import type { StillName } from "./windows.ts";
 
 /** The picture chooses its wordings by their widths. Most systems' fonts are as narrow as Inter, but DejaVu Sans is not. */

@@ -1,7 +1,7 @@
 /** Requests the still that fits this window, and shows it unless the live page comes first. */
 import { currentLang } from "../../../i18n/store.ts";
 import { bytesOf } from "../../../shared/base64.ts";
-import type { Room } from "../../../views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../views/picture/scene/layout.ts";
 import { addLink } from "../../../shared/url/preload.ts";
 import { type FontWidth, joined, type Slices, stillPath } from "./file.ts";
 import { zoomed } from "./room.ts";

@@ -1,5 +1,5 @@
 import { CLEARANCE, type Measures, measuresFor } from "../../../views/live/stack/picture/measures.ts";
-import type { Room } from "../../../views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../views/picture/scene/layout.ts";
 
 /** The header's heights in `header.css`, and the padding of a roomy picture in `view.module.css`. */
 const HEADER = { wide: 52, narrow: 44 };

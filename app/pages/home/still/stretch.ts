@@ -3,7 +3,7 @@
  * and distort its text. So each length in it is written as `{length across down}`, with its growth per pixel of the
  * window's width and height.
  */
-import type { Room } from "../../../views/stage/stack/picture/layout.ts";
+import type { Room } from "../../../views/picture/scene/layout.ts";
 
 const GEOMETRY = / (?:style|d|viewBox|transform|c?x|c?y|r|width|height|stroke-[a-z]+)="[^"]*"/g;
 const NUMBER = /-?\d+(?:\.\d+)?/g;

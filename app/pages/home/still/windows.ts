@@ -1,12 +1,12 @@
 /** Decides which still fits a reader's window. */
-import { type Layout, layoutOf, type Room } from "../../../views/stage/stack/picture/layout.ts";
-import { hasSmallDiscs, hasTermTags } from "../../../views/stage/stack/picture/routes.ts";
-import { registerLayout } from "../../../views/stage/stack/register/layout.ts";
+import { type Layout, layoutOf, type Room } from "../../../views/picture/scene/layout.ts";
+import { hasSmallDiscs, hasTermTags } from "../../../views/picture/scene/routes.ts";
+import { registerLayout } from "../../../views/picture/layouts/ring/layout.ts";
 import { placeIn } from "./room.ts";
 
 const STACK = { members: 3, clients: 3, keys: 3 };
 
-/** The layout of each page's opening. `e2e/stills.spec.ts` fails if a page has another. */
+/** The layout of each page's opening. `e2e/browser/home/stills.spec.ts` fails if a page has another. */
 const LAYOUTS = {
   home: (room: Room): Layout => layoutOf(room, STACK),
   raft: (room: Room): Layout => registerLayout(room, { members: 5, clients: 1, entries: 0, isLive: true }),

@@ -1,8 +1,8 @@
 /** The report cards of all locks in one table. Each row links to the search that made it. */
 import { present } from "../../../../engine/index.ts";
-import { type CardRow, PROPERTIES, type Verdict } from "../../../../engine/fault-search.ts";
-import { declarationOf, type DeclaredProgram, LAB_SYSTEMS, usualProgramOf } from "../../../../engine/lock-labs.ts";
-import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
+import { type CardRow, PROPERTIES, type Verdict } from "../../../../engine/api/fault-search.ts";
+import { declarationOf, type DeclaredProgram, LAB_SYSTEMS, usualProgramOf } from "../../../../engine/api/lock-labs.ts";
+import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/api/catalogue.ts";
 import { variantName } from "../../../views/live/panels/lab/names.ts";
 import { capitalized } from "../../../views/report/lab-terms.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";

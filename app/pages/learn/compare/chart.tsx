@@ -1,5 +1,5 @@
 /** A comparison chart: several runs on one time axis, each with its verdict, and the same data as a table. */
-import type { TimeSpan } from "../../../../engine/replay.ts";
+import type { TimeSpan } from "../../../../engine/api/replay.ts";
 import { fileBands } from "../../../views/stage/timeline/bands.ts";
 import { LANE_MESSAGES } from "../../../views/stage/timeline/messages.ts";
 import { roundedSeconds } from "../axis.ts";

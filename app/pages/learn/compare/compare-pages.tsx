@@ -1,8 +1,8 @@
 /** The overview at `compare/`, which helps to choose a lock, and one page per comparison at `compare/ID/`. */
 import type { ReactNode } from "react";
 import { present } from "../../../../engine/index.ts";
-import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/lock-labs.ts";
-import type { RunOutcome } from "../../../../engine/outcomes.ts";
+import { COMPARISONS, LAB_SYSTEMS } from "../../../../engine/api/lock-labs.ts";
+import type { RunOutcome } from "../../../../engine/api/catalogue.ts";
 import { describeEnding } from "../entry.ts";
 import { Bilingual, type CatalogStrings, CHINESE, ENGLISH, type Translate } from "../messages.tsx";
 import type { PageEntry } from "../rows.tsx";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { present, SECOND } from "../../../../engine/index.ts";
-import { ALL_STORIES, COMPARISONS, LAB_CASES } from "../../../../engine/lock-labs.ts";
+import { ALL_STORIES, COMPARISONS, LAB_CASES } from "../../../../engine/api/lock-labs.ts";
 import { outcomeOf } from "../../../../engine/story/outcome/run.ts";
 import { replayOf } from "../../../../scripts/test/replays.ts";
 import { comparisonResultOf, hasBadEnding, summaryOf } from "./compared.ts";

@@ -1,7 +1,7 @@
 /** Joins a comparison with the outcomes of its runs, and summarises them. */
 import { type Micros, present, SECOND } from "../../../../engine/index.ts";
-import type { Comparison } from "../../../../engine/lock-labs.ts";
-import type { CaseOutcome, LabSummary, RunOutcome } from "../../../../engine/outcomes.ts";
+import type { Comparison } from "../../../../engine/api/lock-labs.ts";
+import type { CaseOutcome, LabSummary, RunOutcome } from "../../../../engine/api/catalogue.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { isCase, toneOf } from "../entry.ts";
 

@@ -1,5 +1,5 @@
 /** "Which lock should I use?". The page holds every recommendation, and CSS shows the one that the answers select. */
-import { type CardRow, PROPERTIES } from "../../../../engine/fault-search.ts";
+import { type CardRow, PROPERTIES } from "../../../../engine/api/fault-search.ts";
 import { capitalized } from "../../../views/report/lab-terms.ts";
 import { SEARCH_MESSAGES } from "../../../views/report/messages.ts";
 import { ServerSettings, TONES } from "../compare/cards-table.tsx";

@@ -1,7 +1,7 @@
 /** The page after the last essential lesson: a summary, and the ways to go on. */
 import type { ReactNode } from "react";
-import { courseOf, ESSENTIALS, type StoryOutcome } from "../../../../engine/outcomes.ts";
-import { pathOfStep } from "../../../../engine/replay.ts";
+import { courseOf, ESSENTIALS, type StoryOutcome } from "../../../../engine/api/catalogue.ts";
+import { pathOfStep } from "../../../../engine/api/replay.ts";
 import { END_CARD_PATH } from "../../../shared/next-step.ts";
 import type { Page } from "../compare/compare-pages.tsx";
 import { Bilingual } from "../messages.tsx";

@@ -1,5 +1,5 @@
 /** The three pages that Learn offers beside its course, each for one thing that people come to do. */
-import type { StoryOutcome } from "../../../../engine/outcomes.ts";
+import type { StoryOutcome } from "../../../../engine/api/catalogue.ts";
 import type { Page } from "../compare/compare-pages.tsx";
 import { Bilingual, ENGLISH } from "../messages.tsx";
 import type { PageEntry } from "../rows.tsx";

@@ -1,5 +1,5 @@
 /** "Put this in my docs or talk". `search/snippet.ts` writes the code, which depends on where the site is served. */
-import { inCourseOrder, type StoryOutcome } from "../../../../engine/outcomes.ts";
+import { inCourseOrder, type StoryOutcome } from "../../../../engine/api/catalogue.ts";
 import { headingOf } from "../entry.ts";
 import { CHINESE, ENGLISH } from "../messages.tsx";
 import { Say, Steps } from "./say.tsx";

@@ -1,8 +1,8 @@
 /** What the chooser recommends for each set of answers. A test requires a reason for every row of its card that fails. */
 import { present } from "../../../../engine/index.ts";
-import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/outcomes.ts";
-import type { CardRow } from "../../../../engine/fault-search.ts";
-import type { Localized } from "../../../../engine/replay.ts";
+import { RECORDED_CARDS, type RecordedCard } from "../../../../engine/api/catalogue.ts";
+import type { CardRow } from "../../../../engine/api/fault-search.ts";
+import type { Localized } from "../../../../engine/api/replay.ts";
 
 export const ANSWERS = {
   cost: ["waste", "damage"],

@@ -1,4 +1,4 @@
-/** The search's rules, on a few entries. `e2e/learn-search.spec.ts` measures its ranking on the site's own. */
+/** The search's rules, on a few entries. `e2e/browser/learn/learn-search.spec.ts` measures its ranking on the site's own. */
 import { expect, it } from "vitest";
 import { Index, type Searchable } from "./search.ts";
 import { SYNONYMS } from "./vocabulary.ts";

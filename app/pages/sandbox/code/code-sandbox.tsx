@@ -1,7 +1,7 @@
 /** The lock sandbox for a user's program: the editor and its debugger, beside the search's verdicts and the stage. */
 import { useEffect, useMemo, useState } from "react";
-import { diagnosisOf, type FoundLimit, type FoundMistake, reportCardOf } from "../../../../engine/fault-search.ts";
-import { type LabSource, placeOf } from "../../../../engine/lock-labs.ts";
+import { diagnosisOf, type FoundLimit, type FoundMistake, reportCardOf } from "../../../../engine/api/fault-search.ts";
+import { type LabSource, placeOf } from "../../../../engine/api/lock-labs.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";

@@ -1,6 +1,6 @@
 /** Completes imports, `lockstep/lab` and the libraries' usual methods. It goes by names, because the page has no type checker. */
 import type { Completion, CompletionContext, CompletionResult } from "@codemirror/autocomplete";
-import { PACKAGES } from "../../../../engine/lock-labs.ts";
+import { PACKAGES } from "../../../../engine/api/lock-labs.ts";
 
 /** Each entry is a name, followed by its parameters or its type. */
 const entries = (text: string): Completion[] =>

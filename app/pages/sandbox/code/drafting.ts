@@ -1,5 +1,5 @@
 /** Decides what becomes of a driver when its module changes. A draft follows the module, and the user's own stays. */
-import { isDraft, joinSource, splitSource } from "../../../../engine/lock-labs.ts";
+import { isDraft, joinSource, splitSource } from "../../../../engine/api/lock-labs.ts";
 import { driverOf, type Prepared, prepareProgram } from "../../failures/program.ts";
 
 export type Outcome = Prepared & { readonly text: string };

@@ -1,5 +1,5 @@
 /** Above a module's editor: the choice of file, the driver's guesses, and the buttons that settle them. */
-import { confirmed, type Files, isDraft, joinSource, splitSource } from "../../../../engine/lock-labs.ts";
+import { confirmed, type Files, isDraft, joinSource, splitSource } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { Guesses } from "../../failures/guesses.tsx";
 import css from "./code.module.css";

@@ -1,5 +1,5 @@
-import type { CardRow } from "../../../../engine/fault-search.ts";
-import type { Place } from "../../../../engine/lock-labs.ts";
+import type { CardRow } from "../../../../engine/api/fault-search.ts";
+import type { Place } from "../../../../engine/api/lock-labs.ts";
 import { lineEn, lineZh } from "../../../i18n/lines.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { capitalized } from "../../../views/report/lab-terms.ts";

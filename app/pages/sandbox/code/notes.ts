@@ -1,6 +1,6 @@
 /** Words the editor's marks: where the clients are, what ended one, and what the search found. */
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import type { ClientTrouble, FoundMistake } from "../../../../engine/fault-search.ts";
+import type { ClientTrouble, FoundMistake } from "../../../../engine/api/fault-search.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Position } from "../../../views/live/debugger/position.ts";
 import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";

@@ -1,6 +1,6 @@
 /** Edits a source as its files: a client alone, or a module and its driver. Its props count the lines of the whole source. */
 import { useEffect, useState } from "react";
-import { driverOffset, type Files, joinSource, placeOf, splitSource } from "../../../../engine/lock-labs.ts";
+import { driverOffset, type Files, joinSource, placeOf, splitSource } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import css from "./code.module.css";

@@ -1,6 +1,6 @@
 /** Starts runs of a user's program in the sandbox. */
 import { present, type RunSpec } from "../../../../engine/index.ts";
-import { backingSystemOf, type LabConfig } from "../../../../engine/lock-labs.ts";
+import { backingSystemOf, type LabConfig } from "../../../../engine/api/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { prepareProgram } from "../../failures/program.ts";
 import { prefersStill } from "../../../shared/ui/use-media.ts";

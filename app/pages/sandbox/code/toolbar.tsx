@@ -12,7 +12,7 @@ import {
   usesSentinel,
   versionsIn,
   withRedlock,
-} from "../../../../engine/lock-labs.ts";
+} from "../../../../engine/api/lock-labs.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { isGarbledCode } from "../../../shared/garbled-code.ts";
 import { bytesOf } from "../../../shared/link/bytes-of.ts";

@@ -5,7 +5,7 @@ import {
   type FoundMistake,
   type PlacedCell,
   PROPERTIES,
-} from "../../../../engine/fault-search.ts";
+} from "../../../../engine/api/fault-search.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { DIAGNOSIS_MESSAGES } from "../../../views/report/diagnosis-messages.ts";
 import { diagnosisSummary } from "../../../views/report/diagnosis-text.ts";

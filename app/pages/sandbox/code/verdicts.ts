@@ -1,5 +1,5 @@
 /** Reduces a report card to one verdict for each property. */
-import { type FailureKind, headlineCell, type PlacedCell } from "../../../../engine/fault-search.ts";
+import { type FailureKind, headlineCell, type PlacedCell } from "../../../../engine/api/fault-search.ts";
 
 /** An edit can mend what a client's fault breaks, so that comes before a fault of a server. */
 function firstViolated(cells: readonly PlacedCell[]): PlacedCell | undefined {

@@ -2,13 +2,13 @@
 import { outgoingRun } from "../../../playback/outgoing.ts";
 import { expect, it } from "vitest";
 import { chartOf } from "../../../../engine/chart/testing.ts";
-import { ChartReader } from "../../../../engine/explain.ts";
+import { ChartReader } from "../../../../engine/api/explain.ts";
 import { labOfText } from "../../../../engine/guest/testing.ts";
-import { sample } from "../../../../engine/harness/own-locks/samples.ts";
+import { sample } from "../../../../e2e/fixtures/own-locks/samples.ts";
 import { type Micros, present, type ProcessId, SECOND } from "../../../../engine/index.ts";
-import type { LabTrialRun } from "../../../../engine/fault-search.ts";
-import { labRunConfig } from "../../../../engine/lock-labs.ts";
-import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
+import type { LabTrialRun } from "../../../../engine/api/fault-search.ts";
+import { labRunConfig } from "../../../../engine/api/lock-labs.ts";
+import { ALL_SYSTEMS } from "../../../../engine/run/systems.ts";
 import { notableEvents } from "../../../../engine/story/notable.ts";
 import { runTrial } from "../../../../engine/verify/search/lab/trial.ts";
 import type { LabFault } from "../../../../engine/verify/search/lab-types.ts";

@@ -1,6 +1,6 @@
 /** Plays a failing run of the search up to its damage. */
 import { type Micros, type ProcessId, SECOND } from "../../../../engine/index.ts";
-import type { LabTrialRun } from "../../../../engine/fault-search.ts";
+import type { LabTrialRun } from "../../../../engine/api/fault-search.ts";
 import type { LivePlayback, PlannedSegment } from "../../../playback/live/controls.ts";
 import { verdictOf } from "../../../shared/view/lock-facts.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";

@@ -5,9 +5,9 @@ import type { Lang } from "../../../i18n/lang.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { applyDelta } from "../../../shared/view/mirror.ts";
-import { stated } from "../../stage/headline/stated.ts";
-import { ScriptedRun } from "../../stage/stack/testing.ts";
-import { drawnSystemOf } from "../../stage/systems.ts";
+import { stated } from "../../picture/headline/stated.ts";
+import { ScriptedRun } from "../../picture/testing.ts";
+import { drawnSystemOf } from "../../picture/by-system.ts";
 import { announce, type Heard } from "./announce.ts";
 import { hasNumber, sentencesOf } from "./sentences.ts";
 

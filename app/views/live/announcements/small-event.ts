@@ -3,7 +3,7 @@ import { type Flight, isDown, type Micros, nameIn, type ProcessId } from "../../
 import type { Language } from "../../../i18n/language.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { noteText } from "../../stage/headline/note-text.ts";
+import { noteText } from "../../picture/headline/note-text.ts";
 import { flightName } from "../cluster/flight-labels.ts";
 import { ANNOUNCEMENT_MESSAGES } from "./messages.ts";
 import { sentencesOf } from "./sentences.ts";

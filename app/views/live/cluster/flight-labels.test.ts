@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
-import { ScriptedRun } from "../../stage/stack/testing.ts";
+import { ScriptedRun } from "../../picture/testing.ts";
 import { carriedEntries, flightTitle } from "./flight-labels.ts";
 
 it.each([

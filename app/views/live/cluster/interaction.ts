@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ProcessId, RunId } from "../../../../engine/index.ts";
 import { useRunId } from "../../../playback/live/use.ts";
-import type { Point } from "../../stage/stack/picture/geometry.ts";
+import type { Point } from "../../picture/marks/geometry.ts";
 
 /** Positions are relative to the window, in CSS pixels. */
 export interface StageInteraction {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, MS, type ProcessId } from "../../../../engine/index.ts";
-import { REGISTER_ONLY } from "../../../../engine/scenario/registry.ts";
+import { REGISTER_ONLY } from "../../../../engine/run/registry.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { describeUncommitted } from "../../stage/raft/uncommitted.ts";

@@ -7,7 +7,7 @@ import {
   type ShellHistory,
   shownLine,
   walked,
-} from "../../../../engine/console.ts";
+} from "../../../../engine/api/console.ts";
 import { CONSOLE_TEXT_MAX, type ProcessId, terminalName, terminalsOf } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";

@@ -1,6 +1,6 @@
 /** What a client's card says about its place in its listing. This module loads every lock's listings. */
 import type { BreakpointHit, LabClientView, ProcessId } from "../../../../engine/index.ts";
-import { placeOf } from "../../../../engine/lock-labs.ts";
+import { placeOf } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { Question } from "../../stage/lock/card-model.ts";
 import { listingId } from "../panels/code/listings.ts";

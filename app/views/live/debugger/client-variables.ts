@@ -1,5 +1,5 @@
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import { isVariableName, declarationOf } from "../../../../engine/lock-labs.ts";
+import { isVariableName, declarationOf } from "../../../../engine/api/lock-labs.ts";
 import { linesOf } from "./position.ts";
 import { valueText } from "./value-text.ts";
 

@@ -1,7 +1,7 @@
 /** The lock sandbox's listing. As a debugger, it also has breakpoints, the variables and the Step buttons. */
 import { type ReactNode, useEffect, useState } from "react";
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import { LANGUAGES } from "../../../../engine/lock-labs.ts";
+import { LANGUAGES } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";

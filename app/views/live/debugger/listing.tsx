@@ -5,7 +5,13 @@ import { localizeComment } from "../panels/code/comments.ts";
 import { listingId, programIn } from "../panels/code/listings.ts";
 import { useCallback, useMemo } from "react";
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import { linesOfMove, type ListingLanguage, movesOf, paramsOf, switchedOffIn } from "../../../../engine/lock-labs.ts";
+import {
+  linesOfMove,
+  type ListingLanguage,
+  movesOf,
+  paramsOf,
+  switchedOffIn,
+} from "../../../../engine/api/lock-labs.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { type CodeLine, CodePane, type Marker } from "../../code/code-pane.tsx";

@@ -1,9 +1,9 @@
 import { type LabSystem, type PicturedSystem, pictureOfLock, type ProcessId } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
-import { localStepsOf, type ProgramWords } from "../../stage/stack/next-request.ts";
-import { REDIS_PROGRAMS } from "../../stage/stack/redis/programs.ts";
-import { ZOOKEEPER_PROGRAMS } from "../../stage/stack/zookeeper/programs.ts";
+import { ETCD_PROGRAMS } from "../../picture/systems/etcd/programs.ts";
+import { localStepsOf, type ProgramWords } from "../../picture/model/next-request.ts";
+import { REDIS_PROGRAMS } from "../../picture/systems/redis/programs.ts";
+import { ZOOKEEPER_PROGRAMS } from "../../picture/systems/zookeeper/programs.ts";
 
 const PROGRAMS: Partial<Record<PicturedSystem, ProgramWords>> = {
   etcd: ETCD_PROGRAMS,

@@ -1,4 +1,4 @@
-import type { Place } from "../../../../engine/lock-labs.ts";
+import type { Place } from "../../../../engine/api/lock-labs.ts";
 import { lineEn, lineZh } from "../../../i18n/lines.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Status } from "./position.ts";

@@ -1,7 +1,7 @@
 /** Works out the listing line that a client runs next, and what stepping it would do. */
 import type { Question } from "../../stage/lock/card-model.ts";
 import { type BreakpointHit, isDown, type LabClientView, type ProcessId } from "../../../../engine/index.ts";
-import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../../engine/lock-labs.ts";
+import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../../engine/api/lock-labs.ts";
 import { languagesFor, listingOf, listingId } from "../panels/code/listings.ts";
 
 /** One move of a client can pass several lines. `index` counts those that the user has stepped over. */

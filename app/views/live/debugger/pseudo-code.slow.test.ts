@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../../engine/base/units.ts";
 import type { Move } from "../../../../engine/labs/threads.ts";
-import { LAB_CASES, linesOfMove, moveKey, verdictOf } from "../../../../engine/lock-labs.ts";
+import { LAB_CASES, linesOfMove, moveKey, verdictOf } from "../../../../engine/api/lock-labs.ts";
 import { programOf } from "../../../../engine/labs/config.ts";
 import { LAST_REVISION } from "../../../../engine/labs/locks/by-hand/terminals.ts";
-import { A, at, B, before, labOf, N1, who } from "../../../../engine/labs/stories/parts.ts";
-import { call, etcdctlClient } from "../../../../engine/labs/stories/terminal.ts";
-import type { LabCase } from "../../../../engine/labs/story.ts";
+import { A, at, B, before, labOf, N1, who } from "../../../../engine/labs/cases/parts.ts";
+import { call, etcdctlClient } from "../../../../engine/labs/cases/terminal.ts";
+import type { LabCase } from "../../../../engine/labs/case.ts";
 import { DECLARED } from "../../../../engine/labs/catalog.ts";
 import { PROGRAMS, programNamed } from "../../../../engine/labs/systems.ts";
 import { runLabCase } from "../../../../engine/verify/lab-case.ts";

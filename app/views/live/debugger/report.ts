@@ -7,7 +7,7 @@ import {
   placeOf,
   STEP_SPAN,
   verdictOf,
-} from "../../../../engine/lock-labs.ts";
+} from "../../../../engine/api/lock-labs.ts";
 import type { LineMessages } from "./line-messages.ts";
 import type { DebuggerMessages } from "./messages.ts";
 import type { Status } from "./position.ts";

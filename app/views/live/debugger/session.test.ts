@@ -4,8 +4,8 @@ import type { DebugResult, LabClientView, LabView, ProcessId } from "../../../..
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { forgetRunState, patchRunState } from "../../../playback/store/run-state.ts";
 import { etcdMirror, labClientView, labView } from "../../../playback/store/testing.ts";
-import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
-import { localStepsOf } from "../../stage/stack/next-request.ts";
+import { ETCD_PROGRAMS } from "../../picture/systems/etcd/programs.ts";
+import { localStepsOf } from "../../picture/model/next-request.ts";
 import { positionOf } from "./position.ts";
 import { useSelectedClient } from "./selection.ts";
 import { stepRequest, undoRequest } from "./session.ts";

@@ -9,7 +9,7 @@ import {
   mainThreadOf,
   moveKey,
   movesOf,
-} from "../../../../engine/lock-labs.ts";
+} from "../../../../engine/api/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { registerLineSteps } from "../../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../../playback/store/run-state.ts";

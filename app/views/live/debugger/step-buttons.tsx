@@ -1,6 +1,6 @@
 /** A Step button for each client on screen, which says what it will do. */
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
-import { placeOf } from "../../../../engine/lock-labs.ts";
+import { placeOf } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import css from "./debugger.module.css";

@@ -1,7 +1,7 @@
 /** The faults that leave a client running and connected, so that nothing else on its card shows them. */
 import { type Account, type Micros, type ProcessId, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { noteText } from "../../stage/headline/note-text.ts";
+import { noteText } from "../../picture/headline/note-text.ts";
 
 export interface ClientFault {
   /** It replaces the client's position until `until`. */

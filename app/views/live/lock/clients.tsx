@@ -11,7 +11,7 @@ import { useSession } from "../debugger/session-state.ts";
 import { ClientCard } from "../../stage/lock/client-card.tsx";
 import { tileStateOf } from "../../stage/lock/tile-state.ts";
 import { Tiles } from "../../stage/lock/tiles.tsx";
-import { Glyph } from "../../stage/stack/picture/glyph.tsx";
+import { Glyph } from "../../picture/paint/glyph.tsx";
 import { STORY_MESSAGES } from "../../stage/words/messages.ts";
 import { cardModel, type ClientRow, hasLock, statusText } from "../../stage/lock/card-model.ts";
 import { FaultButton, MenuButton } from "./client-buttons.tsx";

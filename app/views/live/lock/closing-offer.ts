@@ -1,6 +1,6 @@
 /** Chooses the case to offer at the end of a run. This module loads every lock's cases. */
 import { type LabView, lockNamed } from "../../../../engine/index.ts";
-import { LAB_CASES, type LabConfig } from "../../../../engine/lock-labs.ts";
+import { LAB_CASES, type LabConfig } from "../../../../engine/api/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";

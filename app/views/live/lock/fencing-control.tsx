@@ -1,6 +1,6 @@
 import type { ResourceView } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { FENCINGS, fencingOf } from "../../../../engine/lock-labs.ts";
+import { FENCINGS, fencingOf } from "../../../../engine/api/lock-labs.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";
 import { Select } from "../../../shared/ui/select.tsx";

@@ -7,7 +7,7 @@ import {
   type ResourceView,
   type ResourceWrite,
 } from "../../../../engine/index.ts";
-import type { Fencing } from "../../../../engine/lock-labs.ts";
+import type { Fencing } from "../../../../engine/api/lock-labs.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { isAtWrite } from "../../../shared/view/paused-holder.ts";

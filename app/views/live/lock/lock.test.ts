@@ -1,7 +1,7 @@
 /** Runs every lock's program, and checks the cards' text against the servers' holder. */
 import { expect, it } from "vitest";
 import { present, SECOND } from "../../../../engine/index.ts";
-import { DECLARED, LAB_CASES, labRunConfig, withProgram } from "../../../../engine/lock-labs.ts";
+import { DECLARED, LAB_CASES, labRunConfig, withProgram } from "../../../../engine/api/lock-labs.ts";
 import { inPageCoordinator } from "../../../../engine/worker/in-page-systems.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";

@@ -1,7 +1,7 @@
 /** The stage's last row: the next thing worth trying, and the state of the invariant. Its height never changes. */
 import { type ReactNode, use } from "react";
 import type { LabView, ResourceView } from "../../../../engine/index.ts";
-import type { LabConfig } from "../../../../engine/lock-labs.ts";
+import type { LabConfig } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer } from "../../../playback/live/use.ts";

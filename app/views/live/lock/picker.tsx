@@ -8,7 +8,7 @@ import {
   withProgram,
   type DeclaredProgram,
   usualProgramOf,
-} from "../../../../engine/lock-labs.ts";
+} from "../../../../engine/api/lock-labs.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";

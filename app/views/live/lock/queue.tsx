@@ -18,7 +18,7 @@ import { leaderId } from "../../../shared/view/facts.ts";
 import { watcherNames } from "../../../shared/view/watchers.ts";
 import { writeText } from "../../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
-import { STACK_MESSAGES } from "../../stage/stack/messages.ts";
+import { STACK_MESSAGES } from "../../picture/model/messages.ts";
 import { LANE_MESSAGES } from "../../stage/timeline/messages.ts";
 import { statusText } from "../../stage/lock/card-model.ts";
 import { LOCK_MESSAGES, type LockMessages } from "../../stage/lock/messages.ts";

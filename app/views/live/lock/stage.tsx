@@ -1,7 +1,7 @@
 /** The lock sandbox's subject, from top to bottom: the servers' state, the clients, and the resource that they write. */
 import { Fragment } from "react";
 import { type Account, clientName, type LabView, serversLabel } from "../../../../engine/index.ts";
-import { backingSystemOf, type LabConfig } from "../../../../engine/lock-labs.ts";
+import { backingSystemOf, type LabConfig } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState } from "../../../playback/live/use.ts";

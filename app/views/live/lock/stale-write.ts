@@ -3,7 +3,7 @@
  * With a counter, the same write then comes just after the next holder's read, which only fenced reads stop.
  */
 import type { CounterRead, LabView, ProcessId, ResourceView, ResourceWrite } from "../../../../engine/index.ts";
-import { fencingOf } from "../../../../engine/lock-labs.ts";
+import { fencingOf } from "../../../../engine/api/lock-labs.ts";
 import { isAtWrite, laterWriter } from "../../../shared/view/paused-holder.ts";
 
 export type StaleWriteStep =

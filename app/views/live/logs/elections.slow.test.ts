@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { rngFor } from "../../../../engine/base/rng.ts";
 import { type Command, MS } from "../../../../engine/index.ts";
-import { ScriptedRun } from "../../stage/stack/testing.ts";
+import { ScriptedRun } from "../../picture/testing.ts";
 import { impossibleElection } from "./elections.ts";
 import { logsOf, matchingStates, reachableStates } from "./testing.ts";
 

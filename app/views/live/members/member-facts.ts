@@ -1,7 +1,7 @@
 /** Reads the inside of a member from a live run's view. */
 import type { EtcdView, MemberView } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { storeOn } from "../../stage/stack/etcd/member-store.ts";
+import { storeOn } from "../../picture/systems/etcd/member-store.ts";
 import type { MemberFacts } from "../../stage/member/model.ts";
 
 export function liveFacts(member: MemberView, view: Mirror, etcd: EtcdView): MemberFacts {

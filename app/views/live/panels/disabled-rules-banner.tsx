@@ -2,7 +2,7 @@ import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useView } from "../../../playback/live/use.ts";
 import css from "./rules.module.css";
-import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
+import { STATUS_MESSAGES } from "../../picture/headline/status-messages.ts";
 
 /** A banner that warns that the run is not Raft while a rule is disabled. */
 export default function DisabledRulesBanner() {

@@ -9,7 +9,7 @@ import { WhyButton } from "../../why-button/why-button.tsx";
 import { PANEL_MESSAGES } from "./messages.ts";
 import { noteKey, NoteLine } from "./note-line.tsx";
 import css from "./panels.module.css";
-import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
+import { STATUS_MESSAGES } from "../../picture/headline/status-messages.ts";
 
 const LISTED = 80;
 

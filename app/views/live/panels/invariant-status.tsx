@@ -2,7 +2,7 @@ import { invariantsOf } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useView, useRunState } from "../../../playback/live/use.ts";
 import css from "./rules.module.css";
-import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
+import { STATUS_MESSAGES } from "../../picture/headline/status-messages.ts";
 
 /** A one-line indicator of whether all invariants hold, and how many rules are disabled. */
 export function InvariantStatus() {

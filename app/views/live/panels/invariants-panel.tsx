@@ -8,7 +8,7 @@ import { originOf } from "../../../playback/store/selectors.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./rules.module.css";
-import { describeViolation } from "../../stage/headline/violation.ts";
+import { describeViolation } from "../../picture/headline/violation.ts";
 
 const NAMES = Object.keys(RULES) as readonly InvariantName[];
 

@@ -8,9 +8,9 @@ import { useThrottledPart, useThrottledView } from "../../../playback/live/use-t
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { WhyButton } from "../../why-button/why-button.tsx";
 import { latestNote, NoteLine } from "./note-line.tsx";
-import { noteLine } from "../../stage/headline/note-text.ts";
+import { noteLine } from "../../picture/headline/note-text.ts";
 import css from "./panels.module.css";
-import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
+import { STATUS_MESSAGES } from "../../picture/headline/status-messages.ts";
 
 /** Loaded on demand, because violations are rare. */
 const ViolationLine = lazyPanel(() => import("./violation-line.tsx"));

@@ -4,7 +4,7 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunId } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
-import { noteLine } from "../../stage/headline/note-text.ts";
+import { noteLine } from "../../picture/headline/note-text.ts";
 
 /** One event as a sentence with its reason, and with the servers' names in bold. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {

@@ -21,7 +21,7 @@ import { patchRunState, type RefusedCommand, type StagedMoment } from "../../../
 import type { LinkProblem, Problem } from "../../../shared/problem.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { describeFileProblem, describeLimit } from "../../file-problem.ts";
-import { withNames } from "../../stage/headline/note-text.ts";
+import { withNames } from "../../picture/headline/note-text.ts";
 import { Notice } from "./notice.tsx";
 import { NOTICE_MESSAGES } from "./notice-messages.ts";
 import css from "./panels.module.css";

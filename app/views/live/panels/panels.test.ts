@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { type LogView, type Note, type ProcessId, RULES, type ViolationView } from "../../../../engine/index.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
-import { describeViolation } from "../../stage/headline/violation.ts";
+import { describeViolation } from "../../picture/headline/violation.ts";
 import { cellState } from "../raft/log-entries.ts";
 import { latestNote } from "./note-line.tsx";
 import { writeStage } from "./write-results.tsx";

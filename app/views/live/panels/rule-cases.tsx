@@ -1,7 +1,7 @@
 /** Explains each of Raft's rules with a small run, which can be played with or without the rule. */
 import { useEffect, useRef } from "react";
 import type { RuleCase, RuleCaseId, RuleVariant } from "../../../../engine/index.ts";
-import { RULE_CASES } from "../../../../engine/rule-cases.ts";
+import { RULE_CASES } from "../../../../engine/api/rule-cases.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";

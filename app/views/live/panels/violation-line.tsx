@@ -1,8 +1,8 @@
 import type { ViolationView } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
-import { STATUS_MESSAGES } from "../../stage/headline/status-messages.ts";
-import { describeViolation } from "../../stage/headline/violation.ts";
+import { STATUS_MESSAGES } from "../../picture/headline/status-messages.ts";
+import { describeViolation } from "../../picture/headline/violation.ts";
 
 export default function ViolationLine({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();

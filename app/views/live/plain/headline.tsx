@@ -1,7 +1,7 @@
 /** The headline of a view without the picture. It has no steps, so a sentence always stands under its title. */
 import { useLang } from "../../../i18n/store.ts";
-import type { Headline } from "../../stage/headline/rule.ts";
-import { stated } from "../../stage/headline/stated.ts";
+import type { Headline } from "../../picture/headline/rule.ts";
+import { stated } from "../../picture/headline/stated.ts";
 import { useSuggestion } from "../../why-button/suggestion.tsx";
 import { type FrameProps, HeadlineRow } from "../stack/picture/headline-row.tsx";
 

@@ -3,8 +3,8 @@ import { useMemo } from "react";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useThrottled, useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { useRunState } from "../../../playback/live/use.ts";
-import { lockHeadline } from "../../stage/headline/lock-headline.ts";
-import { lockSummarySelector } from "../../stage/headline/summary.ts";
+import { lockHeadline } from "../../picture/headline/lock-headline.ts";
+import { lockSummarySelector } from "../../picture/headline/summary.ts";
 import type { FrameProps } from "../stack/picture/headline-row.tsx";
 import { PlainHeadline } from "./headline.tsx";
 

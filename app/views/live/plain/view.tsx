@@ -3,7 +3,7 @@ import type { ComponentType, ReactNode } from "react";
 import { useRunState } from "../../../playback/live/use.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
-import { flag, rem } from "../../stage/stack/picture/style.ts";
+import { flag, rem } from "../../picture/paint/style.ts";
 import type { FrameProps } from "../stack/picture/headline-row.tsx";
 import css from "./view.module.css";
 

@@ -5,7 +5,7 @@ import { specOf } from "../../../playback/live/open-url.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { type RaftRules, rulesOf } from "../../../shared/view/raft-rules.ts";
 import { blamesCheckQuorum, explainIgnoredElection, explainVotes, latestElection } from "../../stage/raft/tally.ts";
-import { describeStack, ScriptedRun } from "../../stage/stack/testing.ts";
+import { describeStack, ScriptedRun } from "../../picture/testing.ts";
 
 const SETTINGS: RaftSettings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
 const RUNS: Readonly<Record<RaftRules, string>> = { "check-quorum": "", paper: 'checkQuorum=false timerRule="paper"' };

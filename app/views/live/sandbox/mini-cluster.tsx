@@ -1,11 +1,11 @@
 /** The cluster as a row of circles, for the header of the etcd and lock sandboxes. */
-import { describeStatus, headlineDetails } from "../../stage/headline/cluster-text.ts";
+import { describeStatus, headlineDetails } from "../../picture/headline/cluster-text.ts";
 import { requestProgress } from "../panels/scenes/request-progress.ts";
 import { useMemo } from "react";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState, useView } from "../../../playback/live/use.ts";
 import { memberIds } from "../../../shared/view/facts.ts";
-import { headlineSelector } from "../../stage/headline/cluster-status.ts";
+import { headlineSelector } from "../../picture/headline/cluster-status.ts";
 import { Member } from "../cluster/member.tsx";
 import StageSummary from "../cluster/stage-summary.tsx";
 import css from "./sandbox.module.css";

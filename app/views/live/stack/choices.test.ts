@@ -5,9 +5,9 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { emptyRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { byId, entryView, etcdMirror, labView, memberView } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
-import { isAtLastStage } from "../../stage/stack/chain.ts";
-import { etcdStack } from "../../stage/stack/etcd/stack.ts";
-import { ScriptedRun } from "../../stage/stack/testing.ts";
+import { isAtLastStage } from "../../picture/model/chain.ts";
+import { etcdStack } from "../../picture/systems/etcd/stack.ts";
+import { ScriptedRun } from "../../picture/testing.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import type { LogRow } from "../../stage/log/model.ts";
 import {
@@ -19,7 +19,7 @@ import {
   staleLeaderToWrite,
   stepText,
 } from "./choices.ts";
-import { protectedResource, resourceContent } from "../../stage/stack/picture/resource.ts";
+import { protectedResource, resourceContent } from "../../picture/scene/resource.ts";
 import { memberOptions } from "./etcd/system.ts";
 import { replicationOf } from "./log-facts.ts";
 import { commandOfClick } from "../../stage/faults.ts";

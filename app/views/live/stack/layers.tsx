@@ -4,11 +4,11 @@ import { picturedIn, type PicturedSystem } from "../../../../engine/index.ts";
 import { useRunState } from "../../../playback/live/use.ts";
 import { shownView } from "../../../playback/store/selectors.ts";
 import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
-import type { Typing } from "./etcd/terminals/offers.ts";
+import type { Typing } from "./terminals/offers.ts";
 import type { FrameProps } from "./picture/headline-row.tsx";
 
 export const RegisterStack = firstPanel(() => import("./register/live-register.tsx"));
-export const TerminalStack = firstPanel(() => import("./etcd/terminals/stack.tsx"));
+export const TerminalStack = firstPanel(() => import("./terminals/stack.tsx"));
 
 /** Each loads with its first run. */
 const STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<FrameProps>>> = {

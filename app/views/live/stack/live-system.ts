@@ -4,11 +4,11 @@ import type { LogEntryView, ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import type { HeadlineOf } from "../../stage/headline/choose.ts";
+import type { HeadlineOf } from "../../picture/headline/choose.ts";
 import type { LogCursor } from "../../stage/log/model.ts";
-import type { StepState } from "../../stage/stack/chain.ts";
-import type { ProgramWords } from "../../stage/stack/next-request.ts";
-import type { StackModel, StackSystem } from "../../stage/stack/stack-model.ts";
+import type { StepState } from "../../picture/model/chain.ts";
+import type { ProgramWords } from "../../picture/model/next-request.ts";
+import type { StackModel, StackSystem } from "../../picture/model/stack-model.ts";
 import type { PopupProps } from "./picture/popups.tsx";
 
 export interface FollowedText {

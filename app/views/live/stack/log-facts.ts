@@ -5,8 +5,8 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { confOf } from "../../../shared/view/facts.ts";
 import type { LogRow } from "../../stage/log/model.ts";
 import { logRows } from "../../stage/log/rows.ts";
-import type { StepModel } from "../../stage/stack/chain.ts";
-import { copiesOf, stageLabels } from "../../stage/stack/raft/log-model.ts";
+import type { StepModel } from "../../picture/model/chain.ts";
+import { copiesOf, stageLabels } from "../../picture/systems/raft/log-model.ts";
 
 interface Replication {
   /** The number of voters that have the entry on disk. */

@@ -14,12 +14,12 @@ import {
 } from "../../../playback/store/testing.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import { leaderCrash } from "../../stage/faults.ts";
-import { keyCardsOn } from "../../stage/stack/etcd/keys.ts";
-import { etcdStack } from "../../stage/stack/etcd/stack.ts";
+import { keyCardsOn } from "../../picture/systems/etcd/keys.ts";
+import { etcdStack } from "../../picture/systems/etcd/stack.ts";
 import { pauseOffer, repairsOf } from "./choices.ts";
-import { doingText } from "../../stage/stack/next-request.ts";
-import { marksOf } from "../../stage/stack/etcd/marks.ts";
-import { defaultMember, storeOn } from "../../stage/stack/etcd/member-store.ts";
+import { doingText } from "../../picture/model/next-request.ts";
+import { marksOf } from "../../picture/systems/etcd/marks.ts";
+import { defaultMember, storeOn } from "../../picture/systems/etcd/member-store.ts";
 
 const [A, B, N1, N2] = ["c1", "c2", "n1", "n2"] as [ProcessId, ProcessId, ProcessId, ProcessId];
 const [OF_A, OF_B] = [

@@ -6,7 +6,7 @@ import { clientIds, leaderId } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { HasDrawers, ShowPanel } from "../../../shared/ui/show-panel.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
-import { headlineSelector } from "../../stage/headline/cluster-status.ts";
+import { headlineSelector } from "../../picture/headline/cluster-status.ts";
 import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import { staleLeaderToWrite } from "./choices.ts";
 import { CloseMore } from "./more.tsx";

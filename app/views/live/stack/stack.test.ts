@@ -1,19 +1,19 @@
 /** What the whole-stack view says, checked against real runs. */
 import { beforeAll, expect, it } from "vitest";
 import { type Command, MS, type ProcessId, type RunSpec, SECOND } from "../../../../engine/index.ts";
-import { Run } from "../../../../engine/scenario/run.ts";
-import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
+import { Run } from "../../../../engine/run/run.ts";
+import { ALL_SYSTEMS } from "../../../../engine/run/systems.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { loadStory, storyNamed } from "../../../playback/live/stories.ts";
 import { FIRST_LOCK_STORY, SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { leaderId } from "../../../shared/view/facts.ts";
 import { linksOf } from "../../stage/faults.ts";
-import { headlineOf } from "../../stage/headline/headline.ts";
-import { entryText } from "../../stage/stack/etcd/entry-text.ts";
-import { marksOf } from "../../stage/stack/etcd/marks.ts";
-import { storeOn } from "../../stage/stack/etcd/member-store.ts";
-import { namingOf } from "../../stage/stack/etcd/naming.ts";
+import { headlineOf } from "../../picture/headline/headline.ts";
+import { entryText } from "../../picture/systems/etcd/entry-text.ts";
+import { marksOf } from "../../picture/systems/etcd/marks.ts";
+import { storeOn } from "../../picture/systems/etcd/member-store.ts";
+import { namingOf } from "../../picture/systems/etcd/naming.ts";
 import { slowDiskCommand } from "../../../playback/store/slowing.ts";
 import { liveLanes } from "../timeline/live-lanes.ts";
 

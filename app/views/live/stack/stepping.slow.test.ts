@@ -1,7 +1,7 @@
 /** Steps of a whole request, through the debugger's session and the real engine. */
 import { assert, expect, it, vi } from "vitest";
 import { clientName, type ProcessId } from "../../../../engine/index.ts";
-import { DECLARED, usualProgramOf, withProgram } from "../../../../engine/lock-labs.ts";
+import { DECLARED, usualProgramOf, withProgram } from "../../../../engine/api/lock-labs.ts";
 import { inPageCoordinator } from "../../../../engine/worker/in-page-systems.ts";
 import { linkOf } from "../../../playback/testing.ts";
 import { LivePlayer } from "../../../playback/live/live-player.ts";
@@ -10,14 +10,14 @@ import { startLab } from "../../../playback/live/start-lab.ts";
 import { startRun } from "../../../playback/live/start.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { isStepping, shownView } from "../../../playback/store/selectors.ts";
-import { ETCD_PROGRAMS } from "../../stage/stack/etcd/programs.ts";
-import { nextRequestOf } from "../../stage/stack/next-request.ts";
+import { ETCD_PROGRAMS } from "../../picture/systems/etcd/programs.ts";
+import { nextRequestOf } from "../../picture/model/next-request.ts";
 import { stepRequest, undoRequest } from "../debugger/session.ts";
 import { useStepNote } from "../debugger/step-note.ts";
-import { currentStep } from "../../stage/stack/chain.ts";
-import { chainOf } from "../../stage/stack/etcd/chains.ts";
-import { entryText } from "../../stage/stack/etcd/entry-text.ts";
-import { namingOf } from "../../stage/stack/etcd/naming.ts";
+import { currentStep } from "../../picture/model/chain.ts";
+import { chainOf } from "../../picture/systems/etcd/chains.ts";
+import { entryText } from "../../picture/systems/etcd/entry-text.ts";
+import { namingOf } from "../../picture/systems/etcd/naming.ts";
 
 const idOf = (name: string) => `c${"ABC".indexOf(name) + 1}` as ProcessId;
 let runs = 0;

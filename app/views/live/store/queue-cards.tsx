@@ -1,15 +1,15 @@
 import { etcdClientName, type EtcdView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { keyFace } from "../../stage/stack/picture/faces/key.ts";
-import { KeyCard } from "../../stage/stack/picture/key-card.tsx";
-import { PICTURE_MESSAGES } from "../../stage/stack/picture/messages.ts";
-import picture from "../../stage/stack/picture/picture.module.css";
-import { keyContent } from "../../stage/stack/etcd/store-content.ts";
-import { pointStyle, rem } from "../../stage/stack/picture/style.ts";
-import { useRuler } from "../../stage/stack/picture/use-ruler.ts";
-import { queueCards, queueName, queuesOf } from "../../stage/stack/etcd/queues.ts";
-import { useRoom } from "../../stage/stack/use-room.ts";
+import { keyFace } from "../../picture/faces/key.ts";
+import { KeyCard } from "../../picture/paint/key-card.tsx";
+import { PICTURE_MESSAGES } from "../../picture/scene/messages.ts";
+import picture from "../../picture/paint/picture.module.css";
+import { keyContent } from "../../picture/systems/etcd/store-content.ts";
+import { pointStyle, rem } from "../../picture/paint/style.ts";
+import { useRuler } from "../../picture/paint/use-ruler.ts";
+import { queueCards, queueName, queuesOf } from "../../picture/systems/etcd/queues.ts";
+import { useRoom } from "../../picture/paint/use-room.ts";
 import css from "./controls.module.css";
 
 const CARD = { least: 110, most: 180, height: 72, gap: 10 };

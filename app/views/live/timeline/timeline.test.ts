@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, HOLDS_SHOWN, SECOND, SPANS_KEPT } from "../../../../engine/index.ts";
-import { Run } from "../../../../engine/scenario/run.ts";
+import { Run } from "../../../../engine/run/run.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { labView } from "../../../playback/store/testing.ts";

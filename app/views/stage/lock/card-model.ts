@@ -1,6 +1,6 @@
 /** A client's card in the sandbox, which adds tokens, rivals and the debugger's questions to a story's card. */
 import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../../engine/index.ts";
-import { DECLARED, sampleOf } from "../../../../engine/lock-labs.ts";
+import { DECLARED, sampleOf } from "../../../../engine/api/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { isInWait, isQueueEntry, type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
 import { cardOf, type CardStrings, type ClientCard } from "./card-text.ts";

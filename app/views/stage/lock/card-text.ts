@@ -10,7 +10,7 @@ import {
   SECOND,
   spansAt,
 } from "../../../../engine/index.ts";
-import { observedBy, type ProgramSnapshot, secondsLeft } from "../../../../engine/replay.ts";
+import { observedBy, type ProgramSnapshot, secondsLeft } from "../../../../engine/api/replay.ts";
 import { observedText } from "../words/observed-text.ts";
 import type { Belief, CardModel, Saying } from "./model.ts";
 

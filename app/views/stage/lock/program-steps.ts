@@ -1,5 +1,5 @@
 import { type Micros, MS } from "../../../../engine/index.ts";
-import { type Localized, type ProgramReplay, type Staging, valueAt } from "../../../../engine/replay.ts";
+import { type Localized, type ProgramReplay, type Staging, valueAt } from "../../../../engine/api/replay.ts";
 
 export interface ProgramStep {
   readonly text: Localized;

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, MS, present, type ProcessId } from "../../../../engine/index.ts";
-import { REGISTER_ONLY } from "../../../../engine/scenario/registry.ts";
+import { REGISTER_ONLY } from "../../../../engine/run/registry.ts";
 import { createCoordinator } from "../../../../engine/worker/coordinator.ts";
 import { languageOf, loadLang } from "../../../i18n/language.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";

@@ -1,4 +1,4 @@
-import type { Edge } from "../../../../engine/replay.ts";
+import type { Edge } from "../../../../engine/api/replay.ts";
 import css from "./scene-number.module.css";
 
 const EDGE_SIGNS: Readonly<Record<Edge, string>> = { start: "‹", end: "›" };

@@ -1,4 +1,4 @@
-import type { Replay } from "../../../../engine/replay.ts";
+import type { Replay } from "../../../../engine/api/replay.ts";
 import type { StoryText } from "./en.ts";
 
 /** Overrides the strings about a lock with those for this run's goal, such as leadership or a row version. */

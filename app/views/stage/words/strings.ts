@@ -1,6 +1,6 @@
 /** The story views' strings for the first page, which loads Chinese on demand. Other pages import `messages.ts`. */
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
-import type { Localized } from "../../../../engine/replay.ts";
+import type { Localized } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
 import { useLang } from "../../../i18n/store.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { joinSource } from "../../../../engine/lock-labs.ts";
+import { joinSource } from "../../../../engine/api/lock-labs.ts";
 import { excerptsOf } from "./excerpt.ts";
 
 const SOURCE = joinSource({ module: "a {\n\tb {\n\t\tc\n\n\td", driver: "x\ny\n" });

@@ -1,5 +1,5 @@
 /** Cuts a few highlighted lines out of a user's program. */
-import { type Place, placeOf, splitSource } from "../../../../engine/lock-labs.ts";
+import { type Place, placeOf, splitSource } from "../../../../engine/api/lock-labs.ts";
 import { type CodeToken, highlightLines } from "../../code/highlight.ts";
 
 interface SourceLine {

@@ -1,6 +1,6 @@
 /** The short timeline in a story's bar. It has the two bands of the home page. */
 import { type ReactNode, useMemo } from "react";
-import type { TimeScale } from "../../../../engine/replay.ts";
+import type { TimeScale } from "../../../../engine/api/replay.ts";
 import { knownUntil } from "../../../playback/replay/predictions.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";

@@ -13,7 +13,7 @@ import {
   serversAt,
   type StoryScript,
   targetOf,
-} from "../../../../engine/replay.ts";
+} from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { FAULT_MESSAGES } from "../../stage/fault-messages.ts";
 import { commandFor, type FaultTarget } from "../../stage/faults.ts";

@@ -1,5 +1,5 @@
 import { nameIn, spansAt } from "../../../../engine/index.ts";
-import type { Replay } from "../../../../engine/replay.ts";
+import type { Replay } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { type Band, bandsOf } from "../../stage/timeline/bar-bands.ts";
 import { LANE_MESSAGES } from "../../stage/timeline/messages.ts";

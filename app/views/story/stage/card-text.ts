@@ -1,6 +1,6 @@
 /** Builds the view model of a client's card from a replay. */
 import { clientName, type Micros } from "../../../../engine/index.ts";
-import { CARDS_MAX, holdersAt, type ProgramSnapshot, type Replay } from "../../../../engine/replay.ts";
+import { CARDS_MAX, holdersAt, type ProgramSnapshot, type Replay } from "../../../../engine/api/replay.ts";
 import { cardOf } from "../../stage/lock/card-text.ts";
 import type { CardModel, CardText } from "../../stage/lock/model.ts";
 import { stringsFor } from "../../stage/words/prizes.ts";

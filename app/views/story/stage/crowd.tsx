@@ -1,6 +1,6 @@
 /** A story's crowd of clients, with its totals. A tile lights up when its client is notified. */
 import { clientName } from "../../../../engine/index.ts";
-import { playbackTimeAt, servedBy, valueAt, wakeUpsAt } from "../../../../engine/replay.ts";
+import { playbackTimeAt, servedBy, valueAt, wakeUpsAt } from "../../../../engine/api/replay.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";

@@ -1,5 +1,5 @@
 /** The close-up of a lock: its clients, what it protects, and a small row of its servers. */
-import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/replay.ts";
+import { CARDS_MAX, hasFile, hostsAt } from "../../../../engine/api/replay.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import "../../../shared/ui/css.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";

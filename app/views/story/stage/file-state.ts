@@ -1,5 +1,5 @@
 import type { Micros } from "../../../../engine/index.ts";
-import { clampedRatio, type ProgramSample, type Replay } from "../../../../engine/replay.ts";
+import { clampedRatio, type ProgramSample, type Replay } from "../../../../engine/api/replay.ts";
 import { fileAfter } from "../../stage/lock/model.ts";
 
 export function fileAt({ account: { writes } }: Replay, at: Micros) {

@@ -1,5 +1,5 @@
 import "../../../shared/ui/css.ts";
-import { useRoom } from "../../stage/stack/use-room.ts";
+import { useRoom } from "../../picture/paint/use-room.ts";
 import css from "./fitted-stage.module.css";
 import { Stage } from "./stage.tsx";
 

@@ -1,5 +1,5 @@
 /** Finds the part of the stage that the current caption points at. The names are those of `highlightsOf`. */
-import type { ShownScene } from "../../../../engine/replay.ts";
+import type { ShownScene } from "../../../../engine/api/replay.ts";
 
 export const highlightOf = (scene: ShownScene | undefined): string | undefined => scene?.moment?.highlight;
 

@@ -1,5 +1,5 @@
 import { clientName, isDown, type SessionView } from "../../../../engine/index.ts";
-import { holdsAt, hostsAt } from "../../../../engine/replay.ts";
+import { holdsAt, hostsAt } from "../../../../engine/api/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";

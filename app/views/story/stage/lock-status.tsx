@@ -1,6 +1,6 @@
 /** The state that the clients compete for: the lock and the file that it protects. */
 import type { LabGoal } from "../../../../engine/index.ts";
-import { rowAt, valueAt } from "../../../../engine/replay.ts";
+import { rowAt, valueAt } from "../../../../engine/api/replay.ts";
 import { useReplayFrame, useReplayState } from "../../../playback/replay/use.ts";
 import { SharedFile as File } from "../../stage/lock/shared-file.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";

@@ -1,5 +1,5 @@
 /** The outcomes of several runs, side by side. The table takes the picture's room, so the frame around it stays as it is. */
-import { filledTable } from "../../../../engine/replay.ts";
+import { filledTable } from "../../../../engine/api/replay.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import css from "./outcomes.module.css";

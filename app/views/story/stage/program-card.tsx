@@ -10,7 +10,7 @@ import {
   playbackTimeAt,
   type ProgramReplay,
   valueAt,
-} from "../../../../engine/replay.ts";
+} from "../../../../engine/api/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";
 import { ClientCard } from "../../stage/lock/client-card.tsx";

@@ -1,5 +1,5 @@
 import { isDown, type Micros, SECOND, spansAt } from "../../../../engine/index.ts";
-import { type Replay, servedBy, type ProgramReplay, valueAt } from "../../../../engine/replay.ts";
+import { type Replay, servedBy, type ProgramReplay, valueAt } from "../../../../engine/api/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { programSteps } from "../../stage/lock/program-steps.ts";

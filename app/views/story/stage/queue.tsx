@@ -1,5 +1,5 @@
 import { clientName } from "../../../../engine/index.ts";
-import { CARDS_MAX, programsAt } from "../../../../engine/replay.ts";
+import { CARDS_MAX, programsAt } from "../../../../engine/api/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import css from "./stage.module.css";

@@ -1,5 +1,5 @@
 /** The servers in a small row, each with its crown, its term and its vote. A click crashes or restarts one. */
-import { reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/replay.ts";
+import { reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/api/replay.ts";
 import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";

@@ -1,5 +1,5 @@
 /** A short timeline has no room for the mark of a brief scene, so there every scene gets the same length. */
-import { clampedRatio, lengthOf, segmentAt, type TimeScale } from "../../../../engine/replay.ts";
+import { clampedRatio, lengthOf, segmentAt, type TimeScale } from "../../../../engine/api/replay.ts";
 
 export function evenScale(timeScale: TimeScale): TimeScale {
   let end = 0;

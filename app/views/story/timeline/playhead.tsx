@@ -1,5 +1,5 @@
 /** The playhead and its invisible slider. Both lie over the lanes, on the story page and in embeds and talks. */
-import { lengthOf, type TimeScale } from "../../../../engine/replay.ts";
+import { lengthOf, type TimeScale } from "../../../../engine/api/replay.ts";
 import type { ReplayState } from "../../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { formatInstant, useStoryStrings } from "../../stage/words/strings.ts";

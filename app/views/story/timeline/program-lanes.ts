@@ -1,6 +1,6 @@
 /** A replay's lanes, with the wake-ups and lost messages of its programs. The site's first story needs no others. */
 import type { Micros } from "../../../../engine/index.ts";
-import { CARDS_MAX, type Replay } from "../../../../engine/replay.ts";
+import { CARDS_MAX, type Replay } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { markAt } from "../../stage/timeline/bands.ts";
 import { lanesOf, type TimelineLane, withMarks } from "../../stage/timeline/lanes.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { present, type ProcessId } from "../../../../engine/index.ts";
-import type { ShownScene } from "../../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../../engine/scenario/systems.ts";
+import type { ShownScene } from "../../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../../engine/run/systems.ts";
 import { NARRATED_STORIES } from "../../../../engine/story/catalog.ts";
 import { recordReplay } from "../../../../engine/story/record-replay.ts";
 import { layoutLane, linearAxis } from "../../../shared/draw/lanes.ts";

@@ -1,5 +1,5 @@
 /** Chooses the lanes of any replay, for the room that a story, a slide or an image has. */
-import { type Replay, revisionTracks, type ShownScene } from "../../../../engine/replay.ts";
+import { type Replay, revisionTracks, type ShownScene } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { clusterLane, type TimelineLane } from "../../stage/timeline/lanes.ts";

@@ -1,4 +1,4 @@
-import { lengthOf, type TimeScale } from "../../../../engine/replay.ts";
+import { lengthOf, type TimeScale } from "../../../../engine/api/replay.ts";
 import { hidesTitles } from "../../../playback/replay/predictions.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";

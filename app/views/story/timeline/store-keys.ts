@@ -1,5 +1,5 @@
 /** Chooses the keys of a replay's store that get a lane. */
-import type { Replay, StoreReplay } from "../../../../engine/replay.ts";
+import type { Replay, StoreReplay } from "../../../../engine/api/replay.ts";
 
 type Change = StoreReplay["changes"][number];
 

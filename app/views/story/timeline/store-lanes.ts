@@ -7,7 +7,7 @@ import {
   type StoreReplay,
   type Track,
   valueAt,
-} from "../../../../engine/replay.ts";
+} from "../../../../engine/api/replay.ts";
 import { shorten } from "../../../shared/shorten.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import { isSinglePut, rankedKeys } from "./store-keys.ts";

@@ -1,6 +1,6 @@
 /** A story's full timeline: the chapter's lanes, its changes of speed and the playhead. */
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
-import { type TimeScale, type TimeSpan } from "../../../../engine/replay.ts";
+import { type TimeScale, type TimeSpan } from "../../../../engine/api/replay.ts";
 import { isAsking } from "../../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { playbackAxis } from "../../../shared/draw/lanes.ts";

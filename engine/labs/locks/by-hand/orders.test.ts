@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../sim/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
-import { fairLab, who } from "../../stories/parts.ts";
-import { call, etcdctlClient } from "../../stories/terminal.ts";
+import { fairLab, who } from "../../cases/parts.ts";
+import { call, etcdctlClient } from "../../cases/terminal.ts";
 
 describe("a terminal request", () => {
   it("to etcd gets default values, also in nested messages", () => {

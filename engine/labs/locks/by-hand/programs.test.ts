@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import type { LabSystem } from "../../config.ts";
-import { A, labOf, who } from "../../stories/parts.ts";
+import { A, labOf, who } from "../../cases/parts.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
 
 /** Sends the requests 0.1 s apart, and returns their results. */

@@ -1,7 +1,7 @@
 /** The lab configuration for the cases of the Kubernetes Lease election. */
 import type { LabClientSpec, LabConfig } from "../../config.ts";
 import type { LockParams } from "../../program.ts";
-import { labOf } from "../../stories/parts.ts";
+import { labOf } from "../../cases/parts.ts";
 import { LOCK } from "./lock.ts";
 
 /** Uses client-go's usual 15 / 10 / 2 s. The resource is fenced for the variant that has a token. */

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { lockScenario } from "../../../verify/fuzz/locks.ts";
 import { run } from "../../../verify/run.ts";
 import type { LabConfig } from "../../config.ts";
-import { A, at, B, LEADER_IS_N1, N2, seconds, who } from "../../stories/parts.ts";
-import type { LabCase, StoryStep } from "../../story.ts";
+import { A, at, B, LEADER_IS_N1, N2, seconds, who } from "../../cases/parts.ts";
+import type { LabCase, StoryStep } from "../../case.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
 import { leaseLab } from "./labs.ts";
 

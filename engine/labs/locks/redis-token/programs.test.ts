@@ -1,7 +1,7 @@
 /** The token lock uses the commands that its server's release has. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
-import { A, at, labOf, N1, seconds, who } from "../../stories/parts.ts";
+import { A, at, labOf, N1, seconds, who } from "../../cases/parts.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
 
 describe.each([

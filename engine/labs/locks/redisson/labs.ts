@@ -1,7 +1,7 @@
 /** The lab configuration for the cases of Redisson's locks. */
 import type { LabClientSpec, LabConfig } from "../../config.ts";
 import type { LockParams } from "../../program.ts";
-import { labOf } from "../../stories/parts.ts";
+import { labOf } from "../../cases/parts.ts";
 import { LOCK } from "./lock.ts";
 
 /** Uses Redisson's defaults, on one server. */

@@ -1,8 +1,8 @@
 /** Redlock's timing. */
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../../base/units.ts";
-import { A, at, labOf, N1, N2, who } from "../../stories/parts.ts";
-import type { LabCase } from "../../story.ts";
+import { A, at, labOf, N1, N2, who } from "../../cases/parts.ts";
+import type { LabCase } from "../../case.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
 
 function broken(ttl: number, expected: LabCase["expect"]): readonly string[] {

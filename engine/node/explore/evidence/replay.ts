@@ -1,9 +1,9 @@
 /** Replays a finished run, so that its trace can be read again with what is only known at its end. */
 import { SECOND } from "../../../base/units.ts";
-import { RunExecution } from "../../../scenario/execution.ts";
-import { NO_LIMIT } from "../../../scenario/position.ts";
-import type { RunToShare } from "../../../scenario/run-file.ts";
-import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
+import { RunExecution } from "../../../run/execution.ts";
+import { NO_LIMIT } from "../../../run/position.ts";
+import type { RunToShare } from "../../../run/run-file.ts";
+import { ALL_SYSTEMS } from "../../../run/systems.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 
 /** The part of a run that is read. It bounds the time and the memory that a busy test costs. */

@@ -1,5 +1,5 @@
 /** etcd leases: granting, renewal, the TTL reset after a leader change, expiry, and the effect of a put. */
-import type { StoryCommand } from "../../../scenario/stories/story.ts";
+import type { StoryCommand } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, type SceneClaim } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";

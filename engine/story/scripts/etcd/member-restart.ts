@@ -1,5 +1,5 @@
 /** Crash recovery of an etcd member: the run of `one-put`, with one crash before an fsync and one after it. */
-import { atMs, N1, N2, N3 } from "../../../scenario/stories/story.ts";
+import { atMs, N1, N2, N3 } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";

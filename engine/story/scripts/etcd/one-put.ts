@@ -1,5 +1,5 @@
 /** The write path of one Put: etcd's API, Raft, the write-ahead log, the store and the response. */
-import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
+import { N1, N2, N3 } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";

@@ -1,6 +1,6 @@
 import { SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import { atMs, C1, cluster, type StoryCommand } from "../../../scenario/stories/story.ts";
+import { atMs, C1, cluster, type StoryCommand } from "../../../run/cases/case.ts";
 
 /** Three members with etcd's defaults, and a console. n1 leads when the story begins. */
 export const ETCD = {

@@ -1,12 +1,12 @@
 /** Tests the lock stories after user actions. `scripts.test.ts` tests their unmodified runs. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
-import { A, B, C, N1, N2 } from "../../../labs/stories/parts.ts";
-import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
+import { A, B, C, N1, N2 } from "../../../labs/cases/parts.ts";
+import { ALL_SYSTEMS } from "../../../run/systems.ts";
 import type { Command } from "../../../sim/command.ts";
 import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
-import { unrecordedIn } from "../../../harness/unrecorded.ts";
+import { unrecordedIn } from "../../../../e2e/fixtures/unrecorded.ts";
 import { recordReplay } from "../../record-replay.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { FAILURE_DETECTION } from "./failure-detection.ts";

@@ -1,8 +1,8 @@
 /** Builders for the plots, commands and facts of the scripted lock stories. */
 import { pictureOfLock } from "../../../labs/catalog.ts";
 import type { LabConfig } from "../../../labs/config.ts";
-import type { StoryStep } from "../../../labs/story.ts";
-import { labRunConfig } from "../../../scenario/labs.ts";
+import type { StoryStep } from "../../../labs/case.ts";
+import { labRunConfig } from "../../../run/labs.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import { never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";

@@ -2,7 +2,7 @@
  * The table with which `same-fault` ends. A page has only the run that is playing, so `same-fault-table.test.ts` records
  * the other runs' answers in `same-fault-outcomes.json`, and fails if that file is out of date.
  */
-import { A, B, N1 } from "../../../labs/stories/parts.ts";
+import { A, B, N1 } from "../../../labs/cases/parts.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { OutcomeAnswer, OutcomeRow, OutcomeTable } from "../../story.ts";
 import { down } from "../facts.ts";

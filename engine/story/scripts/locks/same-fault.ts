@@ -1,7 +1,7 @@
 /** "Crash before the copy" on etcd, ZooKeeper and Redis. Only Redis has answered by then. */
 import { SECOND } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
-import { A, at, B, labOf, N1, N2, N3, who } from "../../../labs/stories/parts.ts";
+import { A, at, B, labOf, N1, N2, N3, who } from "../../../labs/cases/parts.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story.ts";

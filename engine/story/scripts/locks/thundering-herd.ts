@@ -1,6 +1,6 @@
 /** The herd effect in ZooKeeper: fifty waiters watch either the whole queue or only their predecessor. */
 import { MS, SECOND } from "../../../base/units.ts";
-import { A, at, B, C, labOf, who } from "../../../labs/stories/parts.ts";
+import { A, at, B, C, labOf, who } from "../../../labs/cases/parts.ts";
 import { processIds } from "../../../sim/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";

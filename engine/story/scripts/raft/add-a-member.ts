@@ -1,5 +1,5 @@
 /** Membership change: a new server joins as a learner, so that it cannot cost the cluster its quorum (thesis §4.2.1). */
-import { atMs, cluster, crash, heal, N1, N2, N3, N4, partition, write } from "../../../scenario/stories/story.ts";
+import { atMs, cluster, crash, heal, N1, N2, N3, N4, partition, write } from "../../../run/cases/case.ts";
 import type { MembershipStep } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";

@@ -1,5 +1,5 @@
 /** Leader failover: the user crashes the leader, which causes an election. */
-import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
+import { DEFAULT_CONFIG } from "../../../run/config.ts";
 import { always } from "../../claims.ts";
 import type { ScriptedStory } from "../../story.ts";
 import { LEADER_STOPPED, LEADERLESS, HAS_LEADER, QUORUM } from "../facts.ts";

@@ -13,7 +13,7 @@ import {
   STEADY,
   type StoryCommand,
   timeOut,
-} from "../../../scenario/stories/story.ts";
+} from "../../../run/cases/case.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";

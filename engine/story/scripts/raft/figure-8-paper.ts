@@ -18,7 +18,7 @@ import {
   STEADY,
   timeOut,
   write,
-} from "../../../scenario/stories/story.ts";
+} from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";

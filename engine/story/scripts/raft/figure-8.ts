@@ -1,5 +1,5 @@
 /** Figure 8 of the Raft paper: a leader commits by counting replicas only for entries of its own term (§5.4.2). */
-import { N1, N2, N3 } from "../../../scenario/stories/story.ts";
+import { N1, N2, N3 } from "../../../run/cases/case.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";

@@ -1,5 +1,5 @@
 /** The three roles, and the first election from term 0 (§5.1, §5.2). */
-import { cluster, N5 } from "../../../scenario/stories/story.ts";
+import { cluster, N5 } from "../../../run/cases/case.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";

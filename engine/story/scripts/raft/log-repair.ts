@@ -12,7 +12,7 @@ import {
   restart,
   timeOut,
   write,
-} from "../../../scenario/stories/story.ts";
+} from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";

@@ -1,5 +1,5 @@
 /** One write, from the client to every state machine (§5.3), and a write that commits without its client's knowledge. */
-import { cluster, crash, N1, N2, N3, write } from "../../../scenario/stories/story.ts";
+import { cluster, crash, N1, N2, N3, write } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any, type Fact } from "../../facts.ts";

@@ -1,5 +1,5 @@
 /** Quorums: when an entry is committed, and why the minority side of a partition cannot commit (§5.3). */
-import { C2, cluster, N1, N2, N3, N4, N5, partition, write } from "../../../scenario/stories/story.ts";
+import { C2, cluster, N1, N2, N3, N4, N5, partition, write } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";

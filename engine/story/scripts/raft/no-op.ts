@@ -1,5 +1,5 @@
 /** Why a new leader appends an empty entry (§8). */
-import { N1, N2 } from "../../../scenario/stories/story.ts";
+import { N1, N2 } from "../../../run/cases/case.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";

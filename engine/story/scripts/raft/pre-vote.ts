@@ -1,5 +1,5 @@
 /** PreVote: a server checks that it could win an election before it increments its term (thesis §9.6). */
-import { N1, N3 } from "../../../scenario/stories/story.ts";
+import { N1, N3 } from "../../../run/cases/case.ts";
 import { caseNamed } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, any } from "../../facts.ts";

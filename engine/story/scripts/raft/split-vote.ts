@@ -1,5 +1,5 @@
 /** Split votes, and why election timeouts are randomized (§5.2). */
-import { breakRule, N1, N3, N5 } from "../../../scenario/stories/story.ts";
+import { breakRule, N1, N3, N5 } from "../../../run/cases/case.ts";
 import { caseNamed, stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";

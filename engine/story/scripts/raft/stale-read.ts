@@ -1,5 +1,5 @@
 /** Stale reads: a leader must confirm its leadership with a quorum before it answers a read (§8). */
-import { breakRule, C2, cluster, N1, N2, N3, partition, read, write } from "../../../scenario/stories/story.ts";
+import { breakRule, C2, cluster, N1, N2, N3, partition, read, write } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";

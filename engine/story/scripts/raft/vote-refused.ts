@@ -1,5 +1,5 @@
 /** The election restriction: a candidate needs an up-to-date log to win (§5.4.1). */
-import { breakRule, cluster, crash, heal, N1, N2, N3, partition, write } from "../../../scenario/stories/story.ts";
+import { breakRule, cluster, crash, heal, N1, N2, N3, partition, write } from "../../../run/cases/case.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all } from "../../facts.ts";

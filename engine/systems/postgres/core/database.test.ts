@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { rngFor } from "../../../base/rng.ts";
 import { HOUR } from "../../../base/units.ts";
-import { linesOf } from "../../../harness/conformance/trace-lines.ts";
-import { requiredRecordings } from "../../../harness/recordings.ts";
+import { linesOf } from "../../../../e2e/conformance/trace-lines.ts";
+import { requiredRecordings } from "../../../../e2e/conformance/recordings.ts";
 import { Database } from "./database.ts";
 import { newHeap, replay } from "./heap.ts";
 import { rowsOf } from "./report.ts";

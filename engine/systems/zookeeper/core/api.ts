@@ -2,7 +2,7 @@
  * The ZooKeeper client-server protocol, as plain data.
  *
  * Calls, results, errors and events are named as in the Java API and in the traces in
- * `engine/harness/recordings/zookeeper`. Node data is text, and its length is counted in UTF-8 bytes as the server
+ * `e2e/conformance/recordings/zookeeper`. Node data is text, and its length is counted in UTF-8 bytes as the server
  * would. Quotas are not enforced, and all clients share one address.
  */
 import type { Brand } from "../../../base/brand.ts";

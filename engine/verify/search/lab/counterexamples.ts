@@ -1,7 +1,7 @@
 /** Shrinks a failing run to the fewest clients, and then the fewest faults. */
 import { present } from "../../../base/assert.ts";
 import { clientIds, type LabConfig } from "../../../labs/config.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { minimize } from "../../minimize.ts";
 import { LabExecution } from "./execution.ts";

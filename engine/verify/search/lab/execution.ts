@@ -2,9 +2,9 @@
 import { present } from "../../../base/assert.ts";
 import { type Micros, SECOND } from "../../../base/units.ts";
 import { type LabConfig, serverIds } from "../../../labs/config.ts";
-import type { RunSpec } from "../../../scenario/config.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
-import { LINK_LIMITS } from "../../../scenario/run-file.ts";
+import type { RunSpec } from "../../../run/config.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
+import { LINK_LIMITS } from "../../../run/run-file.ts";
 import type { Command, ProcessId } from "../../../sim/command.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import type { TraceListener } from "../../../sim/simulator.ts";

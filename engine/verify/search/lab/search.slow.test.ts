@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { withClients, withParams } from "../../../labs/form.ts";
-import { DEFAULT_CONFIG } from "../../../scenario/config.ts";
-import { RunExecution } from "../../../scenario/execution.ts";
-import { ALL_SYSTEMS } from "../../../scenario/systems.ts";
+import { DEFAULT_CONFIG } from "../../../run/config.ts";
+import { RunExecution } from "../../../run/execution.ts";
+import { ALL_SYSTEMS } from "../../../run/systems.ts";
 import { shrink } from "./counterexamples.ts";
 import { LabSearch } from "./search.ts";
 import { runTrial } from "./trial.ts";

@@ -13,8 +13,8 @@ import {
   programOf,
 } from "../../../labs/config.ts";
 import { CONTENDERS, withParams } from "../../../labs/form.ts";
-import type { RunSpec } from "../../../scenario/config.ts";
-import { labRunConfig } from "../../../scenario/labs.ts";
+import type { RunSpec } from "../../../run/config.ts";
+import { labRunConfig } from "../../../run/labs.ts";
 import type { ProcessId } from "../../../sim/command.ts";
 import { SYSTEM_INFO } from "../../../systems/all/about.ts";
 import type { LabSetup, SystemInfo } from "../../../systems/contract/config.ts";

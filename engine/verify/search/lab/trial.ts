@@ -1,8 +1,8 @@
 /** Runs one trial from the start, with the recording that replays it. */
 import { accountIn } from "../../../systems/all/account.ts";
-import type { RunSpec } from "../../../scenario/config.ts";
-import { Fold } from "../../../scenario/fold/fold.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { RunSpec } from "../../../run/config.ts";
+import { Fold } from "../../../run/fold/fold.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import { TraceHash } from "../../../trace/hash.ts";
 import { LabExecution } from "./execution.ts";
 import { withLab } from "./setups.ts";

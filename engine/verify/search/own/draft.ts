@@ -5,7 +5,7 @@ import type { LabConfig } from "../../../labs/config.ts";
 import { type Draft, type Hints, type ImportedFiles, SHAPE_LOG } from "../../../labs/own/draft.ts";
 import { joinSource, sealed } from "../../../labs/own/driver.ts";
 import { guestEngineFor, type Untested } from "../../../labs/own/source.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import { connectedLab } from "./blank-lab.ts";
 import { type Drafter, EntryTrials, keyIn, shapeIn } from "./entries.ts";
 import { runAlone, runBehindHolder, shortestTtlIn } from "./runs.ts";

@@ -3,7 +3,7 @@ import { MS } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import { type Candidate, type Draft, type Hints, SHAPE_LOG, type Shape } from "../../../labs/own/draft.ts";
 import type { Untested } from "../../../labs/own/source.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import { factsBeforeEntry, type OwnRun, runBehindHolder } from "./runs.ts";
 
 /** A file of many cache helpers must not take longer to draft than to search. */

@@ -10,7 +10,7 @@ import type { ImportedFiles } from "../../../labs/own/draft.ts";
 import { isDraft, joinSource, splitSource } from "../../../labs/own/driver.ts";
 import { guestEngineFor, SOURCE_MAX, type Untested } from "../../../labs/own/source.ts";
 import { systemOf } from "../../../labs/systems.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import { rulesOf } from "./kinds/index.ts";
 import { connectedLab, withSource } from "./blank-lab.ts";
 import { type Drafted, draftFor, isModule, type LockFunction } from "./draft.ts";

@@ -10,7 +10,7 @@ import {
   UNSET,
   type Untested,
 } from "../../../labs/own/source.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import type { TraceEvent } from "../../../sim/events.ts";
 import { LONE_RUN_MAX, type OwnRun, ROUNDS_MAX, runCrowd, timeToEnter, valuesIn } from "./runs.ts";
 

@@ -6,7 +6,7 @@ import { withParams } from "../../../labs/form.ts";
 import { isBesideMistakes, openPointsIn } from "../../../labs/own/draft.ts";
 import { joinSource, splitSource } from "../../../labs/own/driver.ts";
 import { isHolderShown, type Untested } from "../../../labs/own/source.ts";
-import type { SystemRegistry } from "../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../run/registry.ts";
 import { rulesOf } from "./kinds/index.ts";
 import { withSource } from "./blank-lab.ts";
 import type { Drafted } from "./draft.ts";

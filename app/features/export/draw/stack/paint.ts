@@ -10,8 +10,8 @@ import {
   stroke,
   tag,
 } from "../../../../shared/draw/svg.ts";
-import { foldFaces } from "../../../../views/stage/stack/picture/face-tree.ts";
-import { along, type Box, centreOf, headingAt, pathData } from "../../../../views/stage/stack/picture/geometry.ts";
+import { foldFaces } from "../../../../views/picture/marks/face-tree.ts";
+import { along, type Box, centreOf, headingAt, pathData } from "../../../../views/picture/marks/geometry.ts";
 import {
   ARROWHEAD,
   type BarMark,
@@ -28,7 +28,7 @@ import {
   SHADOWS,
   SHARE_BEFORE,
   type TextMark,
-} from "../../../../views/stage/stack/picture/marks.ts";
+} from "../../../../views/picture/marks/marks.ts";
 import { glyph, ROUND } from "../parts.ts";
 import type { DrawStyle } from "../style.ts";
 import { BASELINE, MONO_FAMILIES } from "../text.ts";

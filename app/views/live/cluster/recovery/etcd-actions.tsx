@@ -1,6 +1,6 @@
 /** etcd's recovery actions. Each button types an operator's commands into the console, to show how it is done. */
 import { type ReactNode, useState } from "react";
-import { joinLine, restoreLine, restoresWithBump, saveLine } from "../../../../../engine/console.ts";
+import { joinLine, restoreLine, restoresWithBump, saveLine } from "../../../../../engine/api/console.ts";
 import { NEWEST, type ProcessId } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";

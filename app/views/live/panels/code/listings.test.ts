@@ -1,7 +1,7 @@
 /** Every program has a listing, and each of its steps maps to a line in every language. */
 import { withCounter } from "../../../../../engine/labs/counter.ts";
 import { DEFAULT_PARAMS } from "../../../../../engine/labs/config.ts";
-import { declarationOf, hasResource, switchedOffIn } from "../../../../../engine/lock-labs.ts";
+import { declarationOf, hasResource, switchedOffIn } from "../../../../../engine/api/lock-labs.ts";
 import { describe, expect, it } from "vitest";
 import { PROGRAMS, programNamed } from "../../../../../engine/labs/systems.ts";
 import { FILE_NAMES, variantsIn } from "../../../../../engine/labs/listings/listings.ts";

@@ -7,7 +7,7 @@ import {
   type ListingLine,
   variantsIn,
   withCounterLines,
-} from "../../../../../engine/lock-labs.ts";
+} from "../../../../../engine/api/lock-labs.ts";
 
 export const LISTING_FILES: ListingFiles = import.meta.glob<string>(
   "../../../../../engine/labs/locks/*/listings/**/*",

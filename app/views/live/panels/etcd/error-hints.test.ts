@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG, present, type ProcessId, SECOND } from "../../../../../engine/index.ts";
-import { Run } from "../../../../../engine/scenario/run.ts";
-import { ALL_SYSTEMS } from "../../../../../engine/scenario/systems.ts";
+import { Run } from "../../../../../engine/run/run.ts";
+import { ALL_SYSTEMS } from "../../../../../engine/run/systems.ts";
 import { accountIn } from "../../../../../engine/systems/all/account.ts";
 import { type EtcdRelease, NEWEST, RELEASES } from "../../../../../engine/systems/etcd/core/releases.ts";
 import { wordedLines } from "./shell-messages.ts";

@@ -4,7 +4,7 @@ import { type RequestStep, type RequestView, SECOND } from "../../../../../engin
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePauseAt, useView } from "../../../../playback/live/use.ts";
-import { STATUS_MESSAGES } from "../../../stage/headline/status-messages.ts";
+import { STATUS_MESSAGES } from "../../../picture/headline/status-messages.ts";
 import { ProcessName } from "../../process-name.tsx";
 import { ETCD_MESSAGES } from "./messages.ts";
 import { TryCommands } from "./try-commands.tsx";

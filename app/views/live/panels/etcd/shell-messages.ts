@@ -2,7 +2,7 @@
  * The console's own messages. The engine's English text is part of the hashed trace and cannot change, so the page
  * rewords it here where it is unclear.
  */
-import type { ShellRule } from "../../../../../engine/console.ts";
+import type { ShellRule } from "../../../../../engine/api/console.ts";
 import { type ConsoleLine, isAdvice } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { withHints } from "./error-hints.ts";

@@ -8,7 +8,7 @@ import {
   type ProcessId,
   share,
 } from "../../../../../engine/index.ts";
-import { FILLED_BYTES_MAX, fillLine } from "../../../../../engine/console.ts";
+import { FILLED_BYTES_MAX, fillLine } from "../../../../../engine/api/console.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { memberIds } from "../../../../shared/view/facts.ts";

@@ -1,5 +1,5 @@
 /** Links to the comparisons of the current case, or else of its lock. They open in a new tab, to keep the run. */
-import { COMPARISONS, LAB_CASES } from "../../../../../engine/lock-labs.ts";
+import { COMPARISONS, LAB_CASES } from "../../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { useView, useRunState } from "../../../../playback/live/use.ts";

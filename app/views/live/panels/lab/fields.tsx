@@ -8,7 +8,7 @@ import {
   type OptionSpecs,
   type OptionValue,
   type OptionValues,
-} from "../../../../../engine/lock-labs.ts";
+} from "../../../../../engine/api/lock-labs.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";

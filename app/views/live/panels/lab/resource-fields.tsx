@@ -8,7 +8,7 @@ import {
   programOf,
   withFencing,
   withResource,
-} from "../../../../../engine/lock-labs.ts";
+} from "../../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useText } from "../../../../i18n/use-text.ts";
 import { Select } from "../../../../shared/ui/select.tsx";

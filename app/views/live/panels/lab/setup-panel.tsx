@@ -25,7 +25,7 @@ import {
   without,
   withParams,
   withServers,
-} from "../../../../../engine/lock-labs.ts";
+} from "../../../../../engine/api/lock-labs.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage, useText } from "../../../../i18n/use-text.ts";

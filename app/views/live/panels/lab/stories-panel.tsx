@@ -1,6 +1,6 @@
 /** Lists the lock stories: a few recommended ones, and then all of them by system. */
 import type { MouseEvent } from "react";
-import { LAB_CASES } from "../../../../../engine/lock-labs.ts";
+import { LAB_CASES } from "../../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";

@@ -1,7 +1,7 @@
 /** Every story and comparison has strings in both languages, and every story can be stored in a link. */
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
-import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../../../engine/lock-labs.ts";
+import { COMPARISONS, LAB_CASES, labRunConfig } from "../../../../../engine/api/lock-labs.ts";
 import { DECLARED, isLock, LAB_SYSTEMS } from "../../../../../engine/labs/catalog.ts";
 import { FOUND as EN } from "../../../../../engine/labs/generated/en.ts";
 import { FOUND as ZH } from "../../../../../engine/labs/generated/zh.ts";

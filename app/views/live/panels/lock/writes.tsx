@@ -5,7 +5,7 @@ import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePauseAt, useRunState } from "../../../../playback/live/use.ts";
 import { originOf } from "../../../../playback/store/selectors.ts";
 import { LAB_MESSAGES } from "../lab/messages.ts";
-import { STATUS_MESSAGES } from "../../../stage/headline/status-messages.ts";
+import { STATUS_MESSAGES } from "../../../picture/headline/status-messages.ts";
 import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
 import { Badge } from "./badge.tsx";
 import css from "./lock.module.css";

@@ -1,6 +1,6 @@
 /** Raft's pseudo-code, condensed from Figure 2 of the paper, and the line that each member ran last. */
 import { type BrokenRule, isDown, type ProcessId, type SimulationView } from "../../../../../engine/index.ts";
-import type { Localized } from "../../../../../engine/replay.ts";
+import type { Localized } from "../../../../../engine/api/replay.ts";
 
 export interface PseudoCodeLine {
   readonly code: string;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, type ProcessId, type RunSpec } from "../../../../../engine/index.ts";
-import { narrate } from "../../../../../engine/narrator.ts";
-import { holdsAt, type Plot } from "../../../../../engine/replay.ts";
-import { RunExecution } from "../../../../../engine/scenario/execution.ts";
-import { ALL_SYSTEMS } from "../../../../../engine/scenario/systems.ts";
+import { narrate } from "../../../../../engine/api/narration.ts";
+import { holdsAt, type Plot } from "../../../../../engine/api/replay.ts";
+import { RunExecution } from "../../../../../engine/run/execution.ts";
+import { ALL_SYSTEMS } from "../../../../../engine/run/systems.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../../../../engine/story/catalog.ts";
 import { runPlot } from "../../../../../engine/story/run-plot.ts";
 import { recordReplay } from "../../../../../engine/story/record-replay.ts";
@@ -12,7 +12,7 @@ import { languageOf, loadLang } from "../../../../i18n/language.ts";
 import { SUBJECT_SPECS } from "../../../../playback/live/subjects.ts";
 import { applyDelta, EMPTY_MIRROR, type Mirror } from "../../../../shared/view/mirror.ts";
 import { accountFor } from "../../../../shared/view/facts.ts";
-import { noteLine } from "../../../stage/headline/note-text.ts";
+import { noteLine } from "../../../picture/headline/note-text.ts";
 import { lastLines } from "../raft/listing.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -2,7 +2,7 @@ import type { Language } from "../../../../i18n/language.ts";
 import { isOver, requestScenes } from "../../../../playback/store/request-scenes.ts";
 import type { RunState } from "../../../../playback/store/run-state.ts";
 import { accountFor } from "../../../../shared/view/facts.ts";
-import { noteText } from "../../../stage/headline/note-text.ts";
+import { noteText } from "../../../picture/headline/note-text.ts";
 
 /** The latest event of the console's open request, if playback is slow enough for it to be read. */
 export function requestProgress(

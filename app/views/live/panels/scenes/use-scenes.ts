@@ -5,7 +5,7 @@ import { useView, useRunState, useRunId } from "../../../../playback/live/use.ts
 import { useThrottled } from "../../../../playback/live/use-throttled.ts";
 import { readRunState } from "../../../../playback/store/run-state.ts";
 import { accountFor } from "../../../../shared/view/facts.ts";
-import { type NoteText, noteText } from "../../../stage/headline/note-text.ts";
+import { type NoteText, noteText } from "../../../picture/headline/note-text.ts";
 
 /** `shown` has the scenes up to the playhead. `all` adds the later ones that have already been simulated. */
 export function useScenes(): { readonly shown: readonly RunScene[]; readonly all: readonly RunScene[] } {

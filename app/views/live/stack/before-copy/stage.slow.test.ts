@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from "vitest";
 import { lockNamed, MS, pictureOfLock, SECOND } from "../../../../../engine/index.ts";
-import { LAB_SYSTEMS, usualProgramOf } from "../../../../../engine/lock-labs.ts";
+import { LAB_SYSTEMS, usualProgramOf } from "../../../../../engine/api/lock-labs.ts";
 import { loadLang } from "../../../../i18n/language.ts";
-import { describeStack, ScriptedRun } from "../../../stage/stack/testing.ts";
+import { describeStack, ScriptedRun } from "../../../picture/testing.ts";
 import { hasSurvivedByLuck } from "../choices.ts";
 import { lastSoundGrant, stageCrash } from "./stage.ts";
 

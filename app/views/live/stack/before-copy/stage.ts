@@ -6,8 +6,8 @@ import { type Leg, type Micros, MS, type ProcessId, SECOND, type SpanKind } from
 import { laneIds, runsRaft } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { linksOf } from "../../../stage/faults.ts";
-import { ofKind } from "../../../stage/stack/chain.ts";
-import { legsOf } from "../../../stage/stack/hops.ts";
+import { ofKind } from "../../../picture/model/chain.ts";
+import { legsOf } from "../../../picture/model/hops.ts";
 import type { MovableRun } from "../staged/movable-run.ts";
 
 export type Obstacle = "oneServer" | "noHolder" | "faults" | "unlisted";

@@ -1,8 +1,8 @@
 /** Says what a step did to etcd. */
 import { clientName } from "../../../../../engine/index.ts";
 import { hasLock } from "../../../stage/lock/card-model.ts";
-import { isApplied } from "../../../stage/stack/chain.ts";
-import { ETCD_PROGRAMS } from "../../../stage/stack/etcd/programs.ts";
+import { isApplied } from "../../../picture/model/chain.ts";
+import { ETCD_PROGRAMS } from "../../../picture/systems/etcd/programs.ts";
 import { setbackOf } from "../../../stage/waits/setbacks.ts";
 import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
 import { detailsOf, type OwnDetails } from "../picture/details.ts";

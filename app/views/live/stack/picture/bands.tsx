@@ -6,7 +6,7 @@ import { useRunState } from "../../../../playback/live/use.ts";
 import { linearAxis } from "../../../../shared/draw/lanes.ts";
 import { usePalette } from "../../../../shared/ui/palette.ts";
 import { accountFor } from "../../../../shared/view/facts.ts";
-import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
+import { useRuler } from "../../../picture/paint/use-ruler.ts";
 import { hasSameLanes } from "../../timeline/live-lanes.ts";
 import { type Plot, Scrubber, useOpenEnd } from "../../timeline/scrubber.tsx";
 import { bandsOf } from "../../../stage/timeline/bar-bands.ts";

@@ -1,5 +1,5 @@
 /** Decides which controls have a place in the picture's bar, and which are under "More controls". */
-import { PHONE_BELOW } from "../../../stage/stack/picture/layout.ts";
+import { PHONE_BELOW } from "../../../picture/scene/layout.ts";
 import type { BarFault } from "../choices.ts";
 import type { GuideStage } from "./guide.ts";
 

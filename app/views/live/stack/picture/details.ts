@@ -4,8 +4,8 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { clientRows, hasLock } from "../../../stage/lock/card-model.ts";
-import { doingText, nextRequestOf, type ProgramWords } from "../../../stage/stack/next-request.ts";
-import type { StackModel } from "../../../stage/stack/stack-model.ts";
+import { doingText, nextRequestOf, type ProgramWords } from "../../../picture/model/next-request.ts";
+import type { StackModel } from "../../../picture/model/stack-model.ts";
 import type { FollowedText, LiveDetails, TakenStep } from "../live-system.ts";
 import { DETAIL_MESSAGES } from "./detail-messages.ts";
 

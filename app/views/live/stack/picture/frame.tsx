@@ -1,7 +1,7 @@
 /** The frame of every live page and embed: a view with its headline, above the bar. */
 import type { ReactNode } from "react";
-import { rem } from "../../../stage/stack/picture/style.ts";
-import { useRoom } from "../../../stage/stack/use-room.ts";
+import { rem } from "../../../picture/paint/style.ts";
+import { useRoom } from "../../../picture/paint/use-room.ts";
 import { Bar, type BarParts } from "./bar.tsx";
 import type { Aside, FrameProps } from "./headline-row.tsx";
 import { inPixels, measuresFor } from "./measures.ts";

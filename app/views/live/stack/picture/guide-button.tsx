@@ -6,7 +6,7 @@ import { shownView } from "../../../../playback/store/selectors.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
 import { guidedOffer } from "../../lock/guided-offer.ts";
 import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
-import { protectedResource } from "../../../stage/stack/picture/resource.ts";
+import { protectedResource } from "../../../picture/scene/resource.ts";
 import { guideStepIn } from "./guide.ts";
 import { LIVE_MESSAGES } from "./messages.ts";
 

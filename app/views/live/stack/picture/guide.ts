@@ -2,7 +2,7 @@
 import type { RunState } from "../../../../playback/store/run-state.ts";
 import { isStepping, shownView } from "../../../../playback/store/selectors.ts";
 import { type StaleWriteStep, staleWriteStep } from "../../lock/stale-write.ts";
-import { protectedResource } from "../../../stage/stack/picture/resource.ts";
+import { protectedResource } from "../../../picture/scene/resource.ts";
 
 export function guideStepIn(state: RunState): StaleWriteStep | null {
   const view = shownView(state);

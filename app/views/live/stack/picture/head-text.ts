@@ -1,9 +1,9 @@
 /** Chooses what the live picture's headline says. The rules know only the run, and not what the user steps or follows. */
 import type { Language } from "../../../../i18n/language.ts";
-import type { Headline } from "../../../stage/headline/rule.ts";
-import { stated, statedSteps } from "../../../stage/headline/stated.ts";
-import { type Chain, currentStep } from "../../../stage/stack/chain.ts";
-import type { Incident } from "../../../stage/stack/picture/incident.ts";
+import type { Headline } from "../../../picture/headline/rule.ts";
+import { stated, statedSteps } from "../../../picture/headline/stated.ts";
+import { type Chain, currentStep } from "../../../picture/model/chain.ts";
+import type { Incident } from "../../../picture/scene/incident.ts";
 import type { StepNote } from "../../debugger/step-note.ts";
 import type { FollowedText, StepNews } from "../live-system.ts";
 import type { LayerProps } from "../use-layers.ts";

@@ -1,13 +1,7 @@
 /** Shares the headline's room among its title, its sentence or steps, its actions, and what stands at its right. */
-import {
-  stepsFace,
-  type StepsFace,
-  stepsRoom,
-  type StepWords,
-  wordedSteps,
-} from "../../../stage/stack/picture/faces/steps.ts";
-import type { Room } from "../../../stage/stack/picture/layout.ts";
-import { type Ruler, SIZE_MIN, type Type } from "../../../stage/stack/picture/text-fit.ts";
+import { stepsFace, type StepsFace, stepsRoom, type StepWords, wordedSteps } from "../../../picture/faces/steps.ts";
+import type { Room } from "../../../picture/scene/layout.ts";
+import { type Ruler, SIZE_MIN, type Type } from "../../../picture/marks/text-fit.ts";
 import type { HeadText } from "./head-text.ts";
 import type { Measures } from "./measures.ts";
 

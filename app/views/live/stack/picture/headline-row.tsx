@@ -1,11 +1,11 @@
 /** The headline of every live page: what is true now in one line, and under it a sentence or the steps of a cause. */
 import type { ComponentProps, ReactNode } from "react";
-import type { Question } from "../../../../../engine/explain.ts";
+import type { Question } from "../../../../../engine/api/explain.ts";
 import { useLang } from "../../../../i18n/store.ts";
-import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { flag, rem } from "../../../stage/stack/picture/style.ts";
-import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
-import { Steps } from "../../../stage/stack/steps.tsx";
+import { STACK_MESSAGES } from "../../../picture/model/messages.ts";
+import { flag, rem } from "../../../picture/paint/style.ts";
+import { useRuler } from "../../../picture/paint/use-ruler.ts";
+import { Steps } from "../../../picture/paint/steps.tsx";
 import { MESSAGES as WHY_MESSAGES } from "../../../why-button/messages.ts";
 import { WhyButton } from "../../../why-button/why-button.tsx";
 import { Announcements } from "../../announcements/region.tsx";

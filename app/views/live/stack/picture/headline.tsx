@@ -1,6 +1,6 @@
 /** The picture's headline: its words, and the questions and actions that go with its cause. */
 import { useEffect } from "react";
-import type { Question } from "../../../../../engine/explain.ts";
+import type { Question } from "../../../../../engine/api/explain.ts";
 import type { LogEntryView } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { focusOn } from "../../../../playback/live/stack.ts";
@@ -9,9 +9,9 @@ import { isMoving, isStepping } from "../../../../playback/store/selectors.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { useStepNote } from "../../debugger/step-note.ts";
 import { useStopWhenOver } from "../../lock/use-stop-when-over.ts";
-import { type Chain, isAtLastStage } from "../../../stage/stack/chain.ts";
-import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { shownHeads } from "../../../stage/stack/shown-head.ts";
+import { type Chain, isAtLastStage } from "../../../picture/model/chain.ts";
+import { STACK_MESSAGES } from "../../../picture/model/messages.ts";
+import { shownHeads } from "../../../picture/shown-head.ts";
 import { useSuggestion } from "../../../why-button/suggestion.tsx";
 import { useStepText } from "../stepping.tsx";
 import type { LayerProps } from "../use-layers.ts";

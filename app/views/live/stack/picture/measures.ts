@@ -1,5 +1,5 @@
 /** The sizes of what stands around the picture, in pixels at a root font of 16 px. */
-import { isAlwaysSide, PHONE_BELOW, type Room, snugHeight } from "../../../stage/stack/picture/layout.ts";
+import { isAlwaysSide, PHONE_BELOW, type Room, snugHeight } from "../../../picture/scene/layout.ts";
 
 export interface Measures {
   readonly kind: "roomy" | "low" | "tablet" | "small" | "phone";

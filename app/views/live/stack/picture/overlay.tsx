@@ -3,11 +3,11 @@ import { useLang } from "../../../../i18n/store.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
 import { Icon } from "../../../../shared/ui/icon.tsx";
 import { CLUSTER_MESSAGES } from "../../cluster/messages.ts";
-import type { PictureProps } from "../../../stage/stack/picture/controls.ts";
-import { Flights } from "../../../stage/stack/picture/flights.tsx";
-import type { Incident } from "../../../stage/stack/picture/incident.ts";
-import { IncidentCard } from "../../../stage/stack/picture/incident-card.tsx";
-import { Tokens } from "../../../stage/stack/picture/tokens.tsx";
+import type { PictureProps } from "../../../picture/paint/controls.ts";
+import { Flights } from "../../../picture/paint/flights.tsx";
+import type { Incident } from "../../../picture/scene/incident.ts";
+import { IncidentCard } from "../../../picture/paint/incident-card.tsx";
+import { Tokens } from "../../../picture/paint/tokens.tsx";
 import { useGuideButton } from "./guide-button.tsx";
 import { chooseCard, useIncident } from "./use-incident.ts";
 

@@ -6,8 +6,8 @@ import { isMoving, isStepping, shownView } from "../../../../playback/store/sele
 import { REDUCED_MOTION, useMedia } from "../../../../shared/ui/use-media.ts";
 import { lastAction } from "../../../../shared/view/last-action.ts";
 import { type StepNote, useStepNote } from "../../debugger/step-note.ts";
-import { type Chain, currentStep, isFleeting, lastMove } from "../../../stage/stack/chain.ts";
-import { type Hop, shownHops } from "../../../stage/stack/hops.ts";
+import { type Chain, currentStep, isFleeting, lastMove } from "../../../picture/model/chain.ts";
+import { type Hop, shownHops } from "../../../picture/model/hops.ts";
 import type { LayerProps } from "../use-layers.ts";
 
 export const usePrefersStill = (): boolean => useMedia(REDUCED_MOTION);

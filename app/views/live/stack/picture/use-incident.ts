@@ -4,8 +4,8 @@ import { useLang } from "../../../../i18n/store.ts";
 import { useView } from "../../../../playback/live/use.ts";
 import { lastAction } from "../../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { type Incident, incidentOf, isFresh } from "../../../stage/stack/picture/incident.ts";
-import { protectedResource } from "../../../stage/stack/picture/resource.ts";
+import { type Incident, incidentOf, isFresh } from "../../../picture/scene/incident.ts";
+import { protectedResource } from "../../../picture/scene/resource.ts";
 
 interface Choice {
   /** Another branch may have another write at the same event. */

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useSyncExternalStore } from "react";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import { runsStore } from "../../../../playback/store/run-state.ts";
 import { isMoving } from "../../../../playback/store/selectors.ts";
-import type { Motion } from "../../../stage/stack/picture/motion.ts";
+import type { Motion } from "../../../picture/paint/motion.ts";
 import { useIsGatewayBusy } from "../../external/gateway-status.ts";
 import { usePrefersStill } from "./use-cause.ts";
 

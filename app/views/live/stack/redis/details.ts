@@ -6,9 +6,9 @@ import { defineMessages } from "../../../../i18n/messages.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
-import { hasArrived, ofKind } from "../../../stage/stack/chain.ts";
-import { letterOf } from "../../../stage/stack/client-model.ts";
-import { legsOf } from "../../../stage/stack/hops.ts";
+import { hasArrived, ofKind } from "../../../picture/model/chain.ts";
+import { letterOf } from "../../../picture/model/client-model.ts";
+import { legsOf } from "../../../picture/model/hops.ts";
 import {
   allWrites,
   commandOf,
@@ -17,12 +17,12 @@ import {
   primaryOf,
   serversWith,
   writeOf,
-} from "../../../stage/stack/redis/facts.ts";
-import { cellContent } from "../../../stage/stack/redis/lanes.ts";
-import { REDIS_PROGRAMS, redisTrouble } from "../../../stage/stack/redis/programs.ts";
-import { replyText } from "../../../stage/stack/redis/step-text.ts";
-import { keyIdOf, redisKey } from "../../../stage/stack/redis/store.ts";
-import type { StackModel } from "../../../stage/stack/stack-model.ts";
+} from "../../../picture/systems/redis/facts.ts";
+import { cellContent } from "../../../picture/systems/redis/lanes.ts";
+import { REDIS_PROGRAMS, redisTrouble } from "../../../picture/systems/redis/programs.ts";
+import { replyText } from "../../../picture/systems/redis/step-text.ts";
+import { keyIdOf, redisKey } from "../../../picture/systems/redis/store.ts";
+import type { StackModel } from "../../../picture/model/stack-model.ts";
 import type { FollowedText, TakenStep } from "../live-system.ts";
 import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
 import { detailsOf, type OwnDetails } from "../picture/details.ts";

@@ -1,7 +1,7 @@
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
-import { redisHeadline } from "../../../stage/headline/redis-headline.ts";
-import { REDIS_PROGRAMS } from "../../../stage/stack/redis/programs.ts";
-import { redisStack } from "../../../stage/stack/redis/stack.ts";
+import { redisHeadline } from "../../../picture/headline/redis-headline.ts";
+import { REDIS_PROGRAMS } from "../../../picture/systems/redis/programs.ts";
+import { redisStack } from "../../../picture/systems/redis/stack.ts";
 import type { LiveSystem } from "../live-system.ts";
 import type { FrameProps } from "../picture/headline-row.tsx";
 import { LockStack } from "../picture/lock-stack.tsx";

@@ -2,14 +2,14 @@
 import { SECOND } from "../../../../../engine/index.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import { useMessages } from "../../../../i18n/store.ts";
-import { protectedResource } from "../../../stage/stack/picture/resource.ts";
-import { allWrites, redisOf, replicasAwaited, writesOn } from "../../../stage/stack/redis/facts.ts";
-import { cellContent } from "../../../stage/stack/redis/lanes.ts";
-import { REDIS_MESSAGES } from "../../../stage/stack/redis/messages.ts";
-import { deadlineIn } from "../../../stage/stack/redis/store.ts";
+import { protectedResource } from "../../../picture/scene/resource.ts";
+import { allWrites, redisOf, replicasAwaited, writesOn } from "../../../picture/systems/redis/facts.ts";
+import { cellContent } from "../../../picture/systems/redis/lanes.ts";
+import { REDIS_MESSAGES } from "../../../picture/systems/redis/messages.ts";
+import { deadlineIn } from "../../../picture/systems/redis/store.ts";
 import { ServerMenu } from "../../cluster/member-menu.tsx";
-import type { LegendGroup } from "../picture/legend/legend.tsx";
-import { LEGEND_MESSAGES } from "../picture/legend/messages.ts";
+import type { LegendGroup } from "../legend/legend.tsx";
+import { LEGEND_MESSAGES } from "../legend/messages.ts";
 import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../picture/popups.tsx";
 
 const MESSAGES = defineMessages({

@@ -1,8 +1,8 @@
 /** The headline of an entry that the user follows. */
 import { RAFT_MESSAGES } from "../../../stage/raft/messages.ts";
-import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { PICTURE_MESSAGES } from "../../../stage/stack/picture/messages.ts";
-import { entryNamed } from "../../../stage/stack/register/chains.ts";
+import { STACK_MESSAGES } from "../../../picture/model/messages.ts";
+import { PICTURE_MESSAGES } from "../../../picture/scene/messages.ts";
+import { entryNamed } from "../../../picture/systems/register/chains.ts";
 import type { LiveDetails } from "../live-system.ts";
 import { stagesOf } from "../log-facts.ts";
 import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";

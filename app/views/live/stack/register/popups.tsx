@@ -7,8 +7,8 @@ import { HasDrawers, ShowPanel } from "../../../../shared/ui/show-panel.ts";
 import { RAFT_MESSAGES } from "../../../stage/raft/messages.ts";
 import { interactionOf } from "../../cluster/interaction.ts";
 import { MemberMenu } from "../../cluster/member-menu.tsx";
-import type { LegendGroup } from "../picture/legend/legend.tsx";
-import { LEGEND_MESSAGES, type LegendLine } from "../picture/legend/messages.ts";
+import type { LegendGroup } from "../legend/legend.tsx";
+import { LEGEND_MESSAGES, type LegendLine } from "../legend/messages.ts";
 import { MemberFacts } from "../picture/member-facts.tsx";
 import { type PopupProps, Popups, type ServerMenuProps } from "../picture/popups.tsx";
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { loadLang } from "../../../../i18n/language.ts";
-import { describeStack, ScriptedRun } from "../../../stage/stack/testing.ts";
+import { describeStack, ScriptedRun } from "../../../picture/testing.ts";
 import { latestWrite, lossObstacle, stageLostWrite } from "./lost-write.ts";
 import { electionTimeout } from "./movable-run.ts";
 import { splitObstacle, stageSplitVote } from "./split-vote.ts";

@@ -14,7 +14,7 @@ import {
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { confOf, votersIn } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { rivalsIn, splitVoteOf } from "../../../stage/stack/raft/split-vote.ts";
+import { rivalsIn, splitVoteOf } from "../../../picture/systems/raft/split-vote.ts";
 import { electionTimeout, fineStep, type MovableRun, runUntil } from "./movable-run.ts";
 
 export type SplitObstacle = "oneVoter" | "changesVoters" | "noQuorum";

@@ -1,17 +1,23 @@
 /** What a live run adds to ZooKeeper's picture: following, and the result of a step. */
 import { clientName, type ZooKeeperEntry } from "../../../../../engine/index.ts";
-import { mainThreadOf } from "../../../../../engine/lock-labs.ts";
+import { mainThreadOf } from "../../../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { isApplied, isAtLastStage } from "../../../stage/stack/chain.ts";
-import { letterOf } from "../../../stage/stack/client-model.ts";
-import { STACK_MESSAGES } from "../../../stage/stack/messages.ts";
-import { ownWords } from "../../../stage/stack/raft/cell-content.ts";
-import type { StackModel } from "../../../stage/stack/stack-model.ts";
-import { entryNote, LOCKS_PATH, verbIn, zooKeeperOf, zooKeeperWords } from "../../../stage/stack/zookeeper/entries.ts";
-import { ZOOKEEPER_PROGRAMS, zooKeeperTrouble } from "../../../stage/stack/zookeeper/programs.ts";
+import { isApplied, isAtLastStage } from "../../../picture/model/chain.ts";
+import { letterOf } from "../../../picture/model/client-model.ts";
+import { STACK_MESSAGES } from "../../../picture/model/messages.ts";
+import { ownWords } from "../../../picture/systems/raft/cell-content.ts";
+import type { StackModel } from "../../../picture/model/stack-model.ts";
+import {
+  entryNote,
+  LOCKS_PATH,
+  verbIn,
+  zooKeeperOf,
+  zooKeeperWords,
+} from "../../../picture/systems/zookeeper/entries.ts";
+import { ZOOKEEPER_PROGRAMS, zooKeeperTrouble } from "../../../picture/systems/zookeeper/programs.ts";
 import type { FollowedText, TakenStep } from "../live-system.ts";
 import { stagesOf } from "../log-facts.ts";
 import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";

@@ -1,7 +1,7 @@
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
-import { zooKeeperHeadline } from "../../../stage/headline/zookeeper-headline.ts";
-import { ZOOKEEPER_PROGRAMS } from "../../../stage/stack/zookeeper/programs.ts";
-import { zooKeeperStack } from "../../../stage/stack/zookeeper/stack.ts";
+import { zooKeeperHeadline } from "../../../picture/headline/zookeeper-headline.ts";
+import { ZOOKEEPER_PROGRAMS } from "../../../picture/systems/zookeeper/programs.ts";
+import { zooKeeperStack } from "../../../picture/systems/zookeeper/stack.ts";
 import type { LiveSystem } from "../live-system.ts";
 import type { FrameProps } from "../picture/headline-row.tsx";
 import { LockStack } from "../picture/lock-stack.tsx";

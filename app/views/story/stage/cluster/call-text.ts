@@ -1,5 +1,5 @@
 import type { RegisterCall } from "../../../../../engine/index.ts";
-import { isStale, type Replay } from "../../../../../engine/replay.ts";
+import { isStale, type Replay } from "../../../../../engine/api/replay.ts";
 import type { CLUSTER_EN } from "./en.ts";
 
 export function answerOf(call: RegisterCall, replay: Replay, strings: typeof CLUSTER_EN): string {

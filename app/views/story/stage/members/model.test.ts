@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "vitest";
 import { MS } from "../../../../../engine/index.ts";
-import { type Replay, serversAt } from "../../../../../engine/replay.ts";
-import { ALL_SYSTEMS } from "../../../../../engine/scenario/systems.ts";
+import { type Replay, serversAt } from "../../../../../engine/api/replay.ts";
+import { ALL_SYSTEMS } from "../../../../../engine/run/systems.ts";
 import { recordReplay } from "../../../../../engine/story/record-replay.ts";
 import { MEMBER_RESTART } from "../../../../../engine/story/scripts/etcd/member-restart.ts";
 import { busiestAt, replayFacts, rowOf } from "./model.ts";

@@ -10,7 +10,7 @@ import {
   type ServerSnapshot,
   storeAt,
   type ViewsReplay,
-} from "../../../../../engine/replay.ts";
+} from "../../../../../engine/api/replay.ts";
 import { viewAt } from "../../../../shared/view/replayed.ts";
 import type { MemberFacts, StoredKey } from "../../../stage/member/model.ts";
 

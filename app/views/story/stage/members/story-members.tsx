@@ -1,13 +1,13 @@
 /** A story's stage with opened members: all of them where there is room, and otherwise the one where the action is. */
 import { Fragment } from "react";
-import { clusterAt, type ServerSnapshot } from "../../../../../engine/replay.ts";
+import { clusterAt, type ServerSnapshot } from "../../../../../engine/api/replay.ts";
 import { useReplayFrame, useReplayState } from "../../../../playback/replay/use.ts";
 import { memberModel } from "../../../stage/cluster/model.ts";
 import { Transcript } from "../../../stage/console/transcript.tsx";
 import { MemberInside } from "../../../stage/member/member-inside.tsx";
 import { INSIDE_MESSAGES } from "../../../stage/member/messages.ts";
 import { insideModel } from "../../../stage/member/model.ts";
-import { useRoom } from "../../../stage/stack/use-room.ts";
+import { useRoom } from "../../../picture/paint/use-room.ts";
 import { useStoryStrings } from "../../../stage/words/messages.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
 import { Server, ServerRow } from "../server-row.tsx";

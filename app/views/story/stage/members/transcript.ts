@@ -1,6 +1,6 @@
 /** The console's lines at one moment of a replay. */
 import { type Micros, nameIn } from "../../../../../engine/index.ts";
-import { type Replay, storeAt } from "../../../../../engine/replay.ts";
+import { type Replay, storeAt } from "../../../../../engine/api/replay.ts";
 import type { TranscriptModel } from "../../../stage/console/model.ts";
 
 const LINES_MAX = 100;

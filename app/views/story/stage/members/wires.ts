@@ -1,6 +1,6 @@
 /** Places the messages of a replay between opened members that stand in a row. */
 import type { FlightKind } from "../../../../../engine/index.ts";
-import { clampedRatio, type ServerSnapshot } from "../../../../../engine/replay.ts";
+import { clampedRatio, type ServerSnapshot } from "../../../../../engine/api/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import { linkBetween, type ReplayFrame, visibleMessages } from "../server-state.ts";

@@ -6,7 +6,7 @@ import {
   type Replay,
   type RequestResult,
   valueAt,
-} from "../../../../../engine/replay.ts";
+} from "../../../../../engine/api/replay.ts";
 import type { RecordStrings } from "./messages.ts";
 
 export interface ExchangeText {

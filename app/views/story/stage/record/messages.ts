@@ -1,5 +1,5 @@
 /** The words of the record card, and of the clients' requests and timers. A system's own field names stay in English. */
-import type { LockRecord, RecordFields } from "../../../../../engine/replay.ts";
+import type { LockRecord, RecordFields } from "../../../../../engine/api/replay.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 
 type Labels = Readonly<Partial<Record<keyof RecordFields, string>>>;

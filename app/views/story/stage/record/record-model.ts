@@ -10,7 +10,7 @@ import {
   type RecordFields,
   type Track,
   valueAt,
-} from "../../../../../engine/replay.ts";
+} from "../../../../../engine/api/replay.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { describeSession, SESSION_MESSAGES } from "../../../session-messages.ts";
 import type { ReplayFrame } from "../server-state.ts";

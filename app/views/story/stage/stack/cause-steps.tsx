@@ -1,7 +1,7 @@
-import { type Step, stepsFace, type StepsLook, wordedSteps } from "../../../stage/stack/picture/faces/steps.ts";
-import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
-import { Steps } from "../../../stage/stack/steps.tsx";
-import { useRoom } from "../../../stage/stack/use-room.ts";
+import { type Step, stepsFace, type StepsLook, wordedSteps } from "../../../picture/faces/steps.ts";
+import { useRuler } from "../../../picture/paint/use-ruler.ts";
+import { Steps } from "../../../picture/paint/steps.tsx";
+import { useRoom } from "../../../picture/paint/use-room.ts";
 
 interface Props {
   readonly kind: StepsLook["kind"];

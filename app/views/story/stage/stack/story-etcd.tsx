@@ -1,5 +1,5 @@
-import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
-import { etcdLockScenes } from "../../../stage/stack/folded/etcd-scenes.ts";
+import { lessonFooters } from "../../../picture/layouts/lesson/additions.ts";
+import { etcdLockScenes } from "../../../picture/layouts/folded/etcd-scenes.ts";
 import { StoryStack } from "./story-stack.tsx";
 
 export function StoryEtcd() {

@@ -1,4 +1,4 @@
-import { redisFooters, redisScenes } from "../../../stage/stack/redis/scenes.ts";
+import { redisFooters, redisScenes } from "../../../picture/layouts/redis-scenes.ts";
 import { StoryStack } from "./story-stack.tsx";
 
 export function StoryRedis() {

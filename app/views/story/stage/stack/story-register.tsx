@@ -1,13 +1,13 @@
 import { useReplayPlayback, useReplayState } from "../../../../playback/replay/use.ts";
-import css from "../../../stage/stack/picture/cards.module.css";
-import { Marks } from "../../../stage/stack/picture/paint.tsx";
-import { boxStyle } from "../../../stage/stack/picture/style.ts";
-import { useRuler } from "../../../stage/stack/picture/use-ruler.ts";
-import { Callers } from "../../../stage/stack/register/callers.tsx";
-import { lessonHeight } from "../../../stage/stack/register/lesson/layout.ts";
-import { lessonCounts, lessonScenes } from "../../../stage/stack/register/lesson/scene.ts";
-import type { TallyFace } from "../../../stage/stack/register/lesson/tally.ts";
-import { trafficCount } from "../../../stage/stack/register/lesson/traffic.ts";
+import css from "../../../picture/paint/cards.module.css";
+import { Marks } from "../../../picture/paint/paint.tsx";
+import { boxStyle } from "../../../picture/paint/style.ts";
+import { useRuler } from "../../../picture/paint/use-ruler.ts";
+import { Callers } from "../../../picture/layouts/ring/callers.tsx";
+import { lessonHeight } from "../../../picture/layouts/ring/lesson-layout.ts";
+import { lessonCounts, lessonScenes } from "../../../picture/layouts/ring/lesson-scene.ts";
+import type { TallyFace } from "../../../picture/layouts/ring/tally.ts";
+import { trafficCount } from "../../../picture/layouts/ring/lesson-traffic.ts";
 import { StoryStack } from "./story-stack.tsx";
 
 export function StoryRegister() {

@@ -2,15 +2,15 @@
 import type { Lang } from "../../../../i18n/lang.ts";
 import { useReplayPlayback } from "../../../../playback/replay/use.ts";
 import { wordedLines } from "../../../live/panels/etcd/shell-messages.ts";
-import { lessonFooters } from "../../../stage/stack/lesson/additions.ts";
-import { terminalScenes } from "../../../stage/stack/lesson/terminal-scenes.ts";
-import { Marks } from "../../../stage/stack/picture/paint.tsx";
-import { boxAt } from "../../../stage/stack/picture/routes.ts";
-import type { Scene } from "../../../stage/stack/picture/scene.ts";
-import { StoreList } from "../../../stage/stack/terminals/key-list.tsx";
-import { keyListOf } from "../../../stage/stack/terminals/rows.ts";
-import type { TerminalScene } from "../../../stage/stack/terminals/scene.ts";
-import { Terminals } from "../../../stage/stack/terminals/terminals.tsx";
+import { lessonFooters } from "../../../picture/layouts/lesson/additions.ts";
+import { terminalScenes } from "../../../picture/layouts/lesson/terminal-scenes.ts";
+import { Marks } from "../../../picture/paint/paint.tsx";
+import { boxAt } from "../../../picture/scene/routes.ts";
+import type { Scene } from "../../../picture/scene.ts";
+import { StoreList } from "../../../picture/layouts/terminals/key-list.tsx";
+import { keyListOf } from "../../../picture/layouts/terminals/rows.ts";
+import type { TerminalScene } from "../../../picture/layouts/terminals/scene.ts";
+import { Terminals } from "../../../picture/layouts/terminals/terminals.tsx";
 import { type Layers, StoryStack } from "./story-stack.tsx";
 
 /** A scene about the logs has no terminals in a low frame. */

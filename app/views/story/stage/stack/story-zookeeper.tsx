@@ -1,4 +1,4 @@
-import { zooKeeperFooters, zooKeeperScenes } from "../../../stage/stack/zookeeper/scenes.ts";
+import { zooKeeperFooters, zooKeeperScenes } from "../../../picture/layouts/zookeeper-scenes.ts";
 import { StoryStack } from "./story-stack.tsx";
 
 export function StoryZooKeeper() {

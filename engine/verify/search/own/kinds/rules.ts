@@ -2,7 +2,7 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { LabConfig } from "../../../../labs/config.ts";
 import type { LabSource, Untested } from "../../../../labs/own/source.ts";
-import type { SystemRegistry } from "../../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../../run/registry.ts";
 import type { TraceEvent } from "../../../../sim/events.ts";
 import type { Hold } from "../../../../trace/lab-view.ts";
 import type { LimitKind, Mistake } from "../../lab-types.ts";

@@ -4,7 +4,7 @@ import { type Micros, MS } from "../../../../base/units.ts";
 import { clusterOf, DEFAULT_PARAMS, type LabConfig } from "../../../../labs/config.ts";
 import type { Waits } from "../../../../labs/events.ts";
 import type { LabSource } from "../../../../labs/own/source.ts";
-import { REGISTER_ONLY, type SystemRegistry } from "../../../../scenario/registry.ts";
+import { REGISTER_ONLY, type SystemRegistry } from "../../../../run/registry.ts";
 import { WALL_AT_START } from "../../../../sim/clock.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { TraceEvent } from "../../../../sim/events.ts";

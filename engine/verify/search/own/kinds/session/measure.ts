@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../../../../../base/units.ts";
 import type { LabConfig } from "../../../../../labs/config.ts";
 import type { Untested } from "../../../../../labs/own/source.ts";
-import type { SystemRegistry } from "../../../../../scenario/registry.ts";
+import type { SystemRegistry } from "../../../../../run/registry.ts";
 import type { LabView } from "../../../../../trace/lab-view.ts";
 import { endOf } from "../../facts.ts";
 import { historyOf, type OwnRun, runBehindHolder, timeToEnter } from "../../runs.ts";

@@ -1,0 +1,112 @@
+/** The live picture of a run without lock clients: terminals to type into, and the store as a list. */
+import { present, terminalsOf } from "../../../../../engine/index.ts";
+import { useLanguage } from "../../../../i18n/use-text.ts";
+import { useRunState } from "../../../../playback/live/use.ts";
+import { useExternalNews } from "../../external/news.ts";
+import { wordedLines } from "../../panels/etcd/shell-messages.ts";
+import type { Headline } from "../../../picture/headline/rule.ts";
+import { storeHeadline } from "../../../picture/headline/store-headline.ts";
+import { pathData } from "../../../picture/marks/geometry.ts";
+import type { Room } from "../../../picture/scene/layout.ts";
+import { applyOf, boxAt, laneAt } from "../../../picture/scene/routes.ts";
+import type { Scene } from "../../../picture/scene.ts";
+import type { SceneOptions } from "../../../picture/scene-content.ts";
+import { Sheet } from "../../../picture/paint/sheet.tsx";
+import { useRuler } from "../../../picture/paint/use-ruler.ts";
+import { terminalLayout, terminalSceneOf } from "../../../picture/layouts/terminals/scene.ts";
+import { Terminals } from "../../../picture/layouts/terminals/terminals.tsx";
+import { type EtcdLayers, LIVE_ETCD } from "../etcd/system.ts";
+import { Column, MovingPicture } from "../picture/column.tsx";
+import type { FrameProps } from "../picture/headline-row.tsx";
+import { useCause } from "../picture/use-cause.ts";
+import { useControls } from "../picture/use-controls.tsx";
+import { useLayers } from "../use-layers.ts";
+import { TYPING_MESSAGES } from "./messages.ts";
+import type { Typing } from "./offers.ts";
+import { LiveStore } from "./store.tsx";
+import css from "./terminals.module.css";
+import { useTerminalControls } from "./use-terminals.tsx";
+
+export default function TerminalStack({ typing, ...props }: FrameProps & { readonly typing: Typing }) {
+  const shared = useLayers(LIVE_ETCD);
+  const { view } = shared;
+  const etcd = present(view.etcd, "a run on etcd");
+  const layers = { ...shared, etcd };
+  const language = useLanguage();
+  const cause = useCause(layers);
+  const external = useExternalNews(view);
+  const hasActed = useRunState(({ isEdited, story }) => isEdited === true || story !== undefined);
+  const isGateway = etcd.programs !== undefined;
+  const isUnused = etcd.console !== null && terminalsOf(etcd).every(({ lines }) => lines.length === 0);
+  const hasHints = typing === "invited" && isUnused && !isGateway;
+  const usual = storeHeadline(view, language, cause);
+  const headline = (): Headline => {
+    const { invitation, about } = TYPING_MESSAGES[language.lang];
+    const { title, warning, tone } = external;
+    if (isGateway) return { title, detail: warning || usual.title, ...(tone === "danger" && { topic: "alarm" }) };
+    const isInviting = hasHints && !hasActed && cause.chain === null && view.status.leader !== null;
+    return isInviting ? { title: invitation, detail: about } : usual;
+  };
+  return (
+    <Column {...props} layers={layers} chain={cause.chain} incident={null} headline={headline()}>
+      {(room) => <TerminalPicture {...{ layers, cause, room, typing, hasHints }} />}
+    </Column>
+  );
+}
+
+interface PictureProps {
+  readonly layers: EtcdLayers;
+  readonly cause: Pick<SceneOptions, "chain" | "hops">;
+  readonly room: Room;
+  readonly typing: Typing;
+  readonly hasHints: boolean;
+}
+
+function TerminalPicture({ layers, cause, room, typing, hasHints }: PictureProps) {
+  const language = useLanguage();
+  const ruler = useRuler();
+  const { view, etcd, model } = layers;
+  const typed = useTerminalControls(layers, typing, hasHints);
+  const latest = terminalsOf(etcd).find(({ id }) => id === typed.options.recent[0]);
+  const layout = terminalLayout(room, view, latest, hasHints);
+  const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
+  const expectsEntry = hasHints && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
+  const options = { ...cause, ...typed.options, first, pointed, expectsEntry, hasControls: true };
+  const scene = terminalSceneOf({ view, model, layout, language, ruler }, etcd, options);
+  return (
+    <MovingPicture
+      {...{ scene, controls, room }}
+      clients={
+        <Terminals scene={scene} controls={typed.controls} worded={(lines) => wordedLines(lines, language.lang)} />
+      }
+      store={
+        <LiveStore {...{ scene, controls, layers }} hasHint={hasHints} hasVacancy={scene.console.vacancy !== null} />
+      }
+      popups={
+        <>
+          {popupIn(scene)}
+          {typed.popup}
+        </>
+      }
+    >
+      {expectsEntry && !scene.isRaftCovered && <Landing scene={scene} />}
+    </MovingPicture>
+  );
+}
+
+/** Dotted cells, and a dotted way to the store, show where the first command will land. */
+function Landing({ scene: { layout, logs } }: { readonly scene: Scene }) {
+  const column = Math.max(...logs.map(({ filled }) => filled));
+  if (column >= layout.log.columns) return null;
+  const lane = layout.isSide ? 0 : logs.length - 1;
+  return (
+    <div className={css["landing"]}>
+      <Sheet room={layout}>
+        {logs.map(({ id }, i) => (
+          <rect key={id} {...boxAt(laneAt(layout, i).cells, column)} rx={10} />
+        ))}
+        <path d={pathData(applyOf(layout, lane, column, 0).slice(1))} />
+      </Sheet>
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+/** The headline of Raft's own picture. The steps under it say what a request does, so the title is about the cluster. */
+import { clusterOf, confPlaceOf } from "../../../shared/view/facts.ts";
+import { describeUncommitted } from "../../stage/raft/uncommitted.ts";
+import { isCommitted } from "../model/chain.ts";
+import { splitVoteOf } from "../systems/raft/split-vote.ts";
+import { REGISTER_MESSAGES } from "../systems/register/messages.ts";
+import type { HeadlineOf } from "./choose.ts";
+import { headline } from "./cluster-status.ts";
+import { headlineDetails } from "./cluster-text.ts";
+import { raftTitle } from "./raft-title.ts";
+import { describeViolation } from "./violation.ts";
+
+export const registerHeadline: HeadlineOf = (view, language, { chain } = {}) => {
+  const head = headline(clusterOf(view));
+  const title = raftTitle(language, view, head, null);
+  if (view.violation !== null) return { title, detail: describeViolation(language, view.violation), topic: "alarm" };
+  // A removed member's vote for itself would make an open election look decided.
+  const hasOutsider = [...view.members.values()].some(
+    ({ id, role }) => role === "candidate" && confPlaceOf(id)(view) === "outside",
+  );
+  const split = view.status.leader === null && view.status.hasQuorum && !hasOutsider ? splitVoteOf(view) : null;
+  const entries = [...(view.register?.entries.values() ?? [])];
+  // The only member that knew of a commit may restart without that knowledge. The entry is still committed.
+  const commit = Math.max(head.commit, entries.findLast(isCommitted)?.index ?? 0);
+  // Beside the steps of one write, a sentence about another would seem to describe it.
+  const told = chain?.kind === "write" ? entries.filter((entry) => entry === chain.entry) : entries;
+  const open = told.flatMap((entry) => (isCommitted(entry) ? [] : entry.index));
+  return {
+    title: split === null ? title : REGISTER_MESSAGES[language.lang][split.isOver ? "wasSplit" : "split"](split.needed),
+    detail: [
+      headlineDetails(language, { ...head, commit }),
+      describeUncommitted(language, view, open, chain?.kind === "write" ? chain.entry?.term : undefined),
+    ]
+      .filter(Boolean)
+      .join(" · "),
+  };
+};

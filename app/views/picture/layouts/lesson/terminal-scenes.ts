@@ -1,0 +1,72 @@
+import { present, terminalsOf } from "../../../../../engine/index.ts";
+import { etcdStack } from "../../systems/etcd/stack.ts";
+import { withNameTags } from "../name-tags.ts";
+import { layoutOf } from "../../scene/layout.ts";
+import { HIDDEN, withRaft } from "../../scene.ts";
+import { raftContent } from "../../scene-content.ts";
+import { replayedCause, type SceneMaker } from "../../replayed-scene.ts";
+import {
+  byLastCommand,
+  terminalCounts,
+  terminalLayout,
+  type TerminalScene,
+  terminalSceneOf,
+} from "../terminals/scene.ts";
+import { lessonFooters } from "./additions.ts";
+import { lessonHops } from "./calls.ts";
+import { type Lesson, lessonOf } from "./lesson.ts";
+import { looseHops } from "./loose-hops.ts";
+import { consoleLayout, isCramped, lanesLayout, withoutStore } from "./low-rooms.ts";
+import { memberValues } from "./member-values.ts";
+import { revisionTable } from "./revision-table.ts";
+
+/** The scenes of a run on etcd without lock clients. */
+export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
+  const cause = replayedCause(etcdStack, moment, language);
+  const { view, model, incident } = cause;
+  const lesson = lessonOf(moment, cause);
+  const store = present(view.etcd, "a store");
+  const [last] = byLastCommand(store);
+  const { isChallenge } = lesson.staging;
+  const hasTable = lesson.staging.detail === "revision-table" || lesson.staging.detail === "key-numbers";
+  const counts = { ...terminalCounts(view.memberIds.length), ...lessonFooters(lesson, room.width) };
+  const parts = { view, model, language, ruler };
+  const lowest = { ...room, height: moment.lowest ?? room.height };
+  // Stacked above and below the lanes, a high table and its terminal would leave each other too little room.
+  const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layoutOf(lowest, counts).isSide;
+  // The player of a challenge needs all the layers, also if they are small.
+  const isLow = moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, counts));
+  // A lesson with a high table dims Raft in all of its own scenes, so any other scene tells of a reader's fault.
+  const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
+  if (isLow && isAboutLogs) {
+    const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts) }, withoutStore(cause.options));
+    return { scene: withNameTags(withRaft(lanes, { clients: null, store: null }, [])), incident };
+  }
+  const latest = terminalsOf(store).find(({ id }) => id === last);
+  const layout = isLow
+    ? consoleLayout(room, counts)
+    : hasTable || isChallenge
+      ? layoutOf(room, counts)
+      : terminalLayout(room, view, latest);
+  // The player of a challenge steps from one message to the next, and must see each.
+  const stepped = isChallenge && !moment.playing ? looseHops(moment.replay, view, language.lang) : [];
+  const options = isLow
+    ? { ...cause.options, chain: null, hops: [] }
+    : { ...cause.options, hops: [...lessonHops(lesson, cause, language.lang), ...stepped] };
+  // If only one terminal has room, a table's lesson is about the one that is watching.
+  const watch = [...store.watches.values()].find(({ state }) => state !== "cancelled");
+  const recent = hasTable && watch && layout.cards.length === 1 ? [watch.client] : byLastCommand(store);
+  const whole = terminalSceneOf({ ...parts, layout }, store, { ...options, recent });
+  const solids = [...whole.places.values(), ...layout.keys, layout.heads.store];
+  const scene = isLow
+    ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } }
+    : withNameTags(whole, solids);
+  const table = hasTable ? revisionTable(lesson, scene) : isChallenge && challengeTable(lesson, scene);
+  return { scene: table ? { ...scene, table } : scene, incident };
+};
+
+/** A challenge about one leased key has its lease's bar, and one about a few values has each member's. */
+function challengeTable(lesson: Lesson, scene: TerminalScene): TerminalScene["table"] | null {
+  const { keys, leases } = present(scene.view.etcd, "a store");
+  return leases.size === 1 && keys.size <= 1 ? revisionTable(lesson, scene) : memberValues(scene);
+}

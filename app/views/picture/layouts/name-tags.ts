@@ -1,0 +1,169 @@
+/**
+ * Draws an author's labels as tags on the members' discs and the clients' cards. The layouts keep no room for them, so
+ * each tag takes the first place on its part's edge where it hides nothing. Only stories load this code.
+ */
+import { withLabelText } from "../../../shared/link/labels.ts";
+import { clearSpot, inkIn, obstacleAt } from "../scene/clearing.ts";
+import { marksIn } from "../marks/face-tree.ts";
+import type { CardFace } from "../faces/card.ts";
+import type { MemberFace } from "../faces/member.ts";
+import { type Box, centreOf, type Point } from "../marks/geometry.ts";
+import { type Anchor, type Mark, squareAt } from "../marks/marks.ts";
+import { badge, figure, words } from "../marks/pieces.ts";
+import type { SceneContent } from "../scene-content.ts";
+import type { Scene } from "../scene.ts";
+import { SIZE_MIN, type Type } from "../marks/text-fit.ts";
+
+/** A point on the tag's middle line, and the most room that its text may take from there. */
+interface Spot extends Point {
+  readonly anchor: Anchor;
+  readonly room?: number;
+}
+
+const PADDING = 4;
+const LEADING = 1.2;
+/** A tag in the first row may reach this far above the picture, as signs and rims do. */
+const MARGIN = 6;
+/** A label that has no room is cut short by this much at a time, down to about one letter and an ellipsis. */
+const CUT = { step: 8, least: 24 };
+/** A part of this height has a larger tag. */
+const LARGE_FROM = { disc: 64, card: 88 };
+const SIZE_LARGE = 15;
+
+/** Adds its box to `taken`. It is left out if not even its first letter has room. */
+function tagAt(scene: SceneContent, label: string, size: number, spots: readonly Spot[], taken: Box[]): Mark[] {
+  const { ruler, layout } = scene;
+  const isClear = (box: Box): boolean =>
+    box.x >= 0 &&
+    box.y >= -MARGIN &&
+    box.x + box.width <= layout.width &&
+    box.y + box.height <= layout.height + MARGIN &&
+    obstacleAt(centreOf(box), { width: box.width, height: box.height - 3 }, taken) === undefined;
+  const wished: Type = { size, weight: 600 };
+  const whole = ruler.roomFor(label, wished);
+  for (let room = whole; room >= Math.min(whole, CUT.least); room -= CUT.step) {
+    const type = ruler.shrink(label, wished, room + 1);
+    // Labels often differ only in their ends, such as "etcd-1" and "etcd-2".
+    const piece = badge(words(ruler, label, type, "ink", { room, isKey: true }), {
+      height: LEADING * type.size,
+      padding: PADDING,
+      radius: 5,
+      fill: "raised",
+      edge: { paint: "line-strong", width: 1 },
+    });
+    const tag = spots
+      .filter((spot) => piece.width <= (spot.room ?? Infinity))
+      .map((spot) => figure(piece, spot, spot.anchor))
+      .find(({ box }) => isClear(box));
+    if (tag === undefined) continue;
+    taken.push(tag.box);
+    return [...tag.marks];
+  }
+  return [];
+}
+
+/** The tag stands on the card's upper edge. */
+export function cardTag(scene: SceneContent, label: string | undefined, box: Box, taken: Box[]): Mark[] {
+  if (!label) return [];
+  const { x, y, width, height } = box;
+  const spots = [y - 1, y + 2, y - 5].flatMap((down): Spot[] => [
+    { x: x + width - 6, y: down, anchor: "end", room: width - 8 },
+    { x: x + 6, y: down, anchor: "start", room: width - 8 },
+  ]);
+  return tagAt(scene, label, height >= LARGE_FROM.card ? SIZE_LARGE : SIZE_MIN, spots, taken);
+}
+
+function memberTag(scene: SceneContent, label: string, { disc, badge: term }: MemberFace, taken: Box[]): Mark[] {
+  const { x, y } = centreOf(disc.box);
+  const radius = disc.box.width / 2;
+  const top = y - radius - 2;
+  const size = disc.box.height >= LARGE_FROM.disc ? SIZE_LARGE : SIZE_MIN;
+  const { stair, lanes } = scene.layout;
+  // In a strip, a tag beside its disc could as well belong to the next one.
+  if ("tray" in scene.layout) {
+    const room = lanes.length > 1 ? stair.x - 2 : Infinity;
+    const heights = [top - 8, top - 13, top, y + radius + 7];
+    const centred = heights.map((down): Spot => ({ x, y: down, anchor: "middle", room }));
+    return tagAt(scene, label, size, centred, taken);
+  }
+  const spots: Spot[] = [
+    { x, y: top, anchor: "middle" },
+    // The crown stands on the upper left.
+    { x: x - 0.15 * radius, y: top, anchor: "start" },
+    { x: x - radius - 2, y, anchor: "end" },
+    { x: x + 0.7 * radius, y: top + 8, anchor: "start" },
+    { x, y: top - 5, anchor: "middle" },
+    { x: x - 0.15 * radius, y: top - 5, anchor: "start" },
+    { x, y: y + radius + 5, anchor: "middle" },
+    { x: x - radius - 2, y: y + 0.6 * radius, anchor: "end" },
+    { x: x - radius, y: y + radius + 5, anchor: "start" },
+    // Beyond the term, a tag no longer touches its disc.
+    { x: Math.max(x + radius, term.box.x + term.box.width) + 2, y, anchor: "start" },
+  ];
+  return tagAt(scene, label, size, spots, taken);
+}
+
+/** A crown comes and goes, and a tag should not move for it. */
+const crownOf = ({ disc: { box } }: MemberFace): Box =>
+  squareAt({ x: box.x + 0.09 * box.width, y: box.y + 0.09 * box.height }, 0.34 * box.width);
+
+/** @param solids the boxes of any faces that the scene has beside the usual layers */
+export function withNameTags<Drawn extends Scene>(scene: Drawn, solids: readonly Box[] = []): Drawn {
+  const { labels, layout, faces } = scene;
+  if (labels === undefined) return scene;
+  const { raft, clients, store } = faces;
+  const taken = [...inkIn([raft, clients, store]), ...[layout.resource, scene.cover?.box].flatMap((box) => box ?? [])];
+  const cards = clients?.cards.map((face): CardFace => {
+    const { client, stamp, box } = face;
+    const label = labels[client.name];
+    return {
+      ...face,
+      client: { ...client, label: withLabelText(client.label, label) },
+      stamp: { marks: [...stamp.marks, ...cardTag(scene, label, box, taken)] },
+    };
+  });
+  taken.push(
+    ...solids,
+    ...(store?.solids ?? []),
+    ...(cards ?? []).map(({ box }) => box),
+    ...layout.lanes.flatMap(({ cells }) => (layout.log.columns > 0 ? cells : [])),
+    ...marksIn([raft.breaks, raft.signs, clients?.bracket?.label]).flatMap((mark) =>
+      mark.is === "plate" ? mark.box : [],
+    ),
+    ...raft.members.map(crownOf),
+    ...raft.members.flatMap(({ badge: term }) => (term.marks.length > 0 ? term.box : [])),
+  );
+  const members = raft.members.map((face): MemberFace => {
+    const label = labels[face.id];
+    if (!label) return face;
+    const others = raft.members.flatMap((one) => (one === face ? [] : one.disc.box));
+    const tag = memberTag(scene, label, face, [...taken, ...others]);
+    taken.push(...tag.flatMap((mark) => (mark.is === "plate" ? mark.box : [])));
+    return {
+      ...face,
+      disc: { ...face.disc, label: withLabelText(face.disc.label, label) },
+      note: { marks: [...face.note.marks, ...tag] },
+    };
+  });
+  const tagged = { ...faces, raft: { ...raft, members }, clients: clients && { ...clients, cards: cards ?? [] } };
+  return clearOfTags({ ...scene, faces: tagged }, [...taken, ...raft.members.map(({ disc }) => disc.box)]);
+}
+
+/** The tags keep their places, so the trail's numbers and the tokens make way. */
+export function clearOfTags<Drawn extends Scene>(scene: Drawn, taken: readonly Box[]): Drawn {
+  const { faces, layout, obstacles } = scene;
+  const all = [...taken];
+  const numbers = faces.numbers.map((face) => {
+    const { box, marks } = face;
+    const from = centreOf(box);
+    const to = clearSpot(from, box, all, layout) ?? from;
+    const moved = (one: Box): Box => ({ ...one, x: one.x + to.x - from.x, y: one.y + to.y - from.y });
+    all.push(moved(box));
+    return {
+      ...face,
+      box: moved(box),
+      marks: marks.map((mark) => ("box" in mark ? { ...mark, box: moved(mark.box) } : mark)),
+    };
+  });
+  return { ...scene, faces: { ...faces, numbers }, obstacles: obstacles.length === 0 ? [] : [...obstacles, ...all] };
+}

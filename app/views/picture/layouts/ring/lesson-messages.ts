@@ -1,0 +1,53 @@
+import { defineMessages } from "../../../../i18n/messages.ts";
+
+/** The words of what a lesson adds to Raft's own picture. A list has the wordings of one text, longest first. */
+export const RING_WORDS = defineMessages({
+  en: {
+    timeout: (ms: number) => [`timeout ${ms} ms`, `${ms} ms`],
+    quorum: (has: number, of: number) => [`quorum: ${has} of ${of}`, "quorum"],
+    preVotes: (has: number, of: number) => `${has} of ${of} pre-votes`,
+    answers: { denied: ["voted no", "no"], ignored: ["ignored it", "no"] },
+    joinsAs: { learner: ["learner", "lrn"], voter: ["voter"] },
+    append: (what: string) => (what === "" ? "AppendEntries" : `AppendEntries: ${what}`),
+    confirmed: "Yes",
+    stale: (answer: string, value: string) => [`${answer}: stale`, `${value}: stale`],
+    applied: "applied",
+    commitIndex: (leader: string, index: number) => [`${leader}’s commitIndex: ${index}`, `commitIndex: ${index}`],
+    uncommitted: ["not known to be committed", "not yet committed"],
+    compared: "compared",
+    overwritten: "was overwritten",
+    lastEntry: (term: number, index: number) => [`last entry: term ${term}, index ${index}`, `last: term ${term}`],
+    matches: (index: number) => [`index ${index} matches`],
+    differs: (index: number) => [`no match at index ${index}`, `no match at ${index}`],
+    replaced: (values: string) => [`${values} overwritten`, `was ${values}`],
+    voters: (names: string, needed: number, all: number) => [
+      `Voters: ${names}. A quorum is ${needed} of ${all}.`,
+      `Voters: ${names}. Quorum: ${needed}.`,
+      `Quorum: ${needed} of ${all}.`,
+    ],
+  },
+  zh: {
+    timeout: (ms) => [`超时 ${ms} 毫秒`, `${ms} ms`],
+    quorum: (has, of) => [`多数派：${has} / ${of}`, "多数派"],
+    preVotes: (has, of) => `预投票 ${has} / ${of}`,
+    answers: { denied: ["拒绝投票", "拒绝"], ignored: ["不予理会", "忽略"] },
+    joinsAs: { learner: ["学习者", "学习"], voter: ["投票者", "投票"] },
+    append: (what) => (what === "" ? "AppendEntries" : `AppendEntries：${what}`),
+    confirmed: "是",
+    stale: (answer, value) => [`${answer}：已过期`, `${value}：过期`],
+    applied: "已应用",
+    commitIndex: (leader, index) => [`${leader} 的 commitIndex：${index}`, `commitIndex：${index}`],
+    uncommitted: ["尚不知是否已提交", "尚未提交"],
+    compared: "被比较",
+    overwritten: "此处被覆盖",
+    lastEntry: (term, index) => [`最后一条：任期 ${term}，索引 ${index}`, `止于任期 ${term}`],
+    matches: (index) => [`索引 ${index} 一致`],
+    differs: (index) => [`索引 ${index} 不一致`],
+    replaced: (values) => [`${values} 被覆盖`],
+    voters: (names, needed, all) => [
+      `投票成员：${names}。多数派是 ${all} 台中的 ${needed} 台。`,
+      `投票成员：${names}。多数派：${needed}。`,
+      `多数派：${needed} / ${all}。`,
+    ],
+  },
+});

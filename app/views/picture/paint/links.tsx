@@ -1,0 +1,129 @@
+/** The links and wires. A click on one cuts it, and a click on its break reconnects it. */
+import { type PointerEvent, use, useRef, useState } from "react";
+import { create } from "zustand";
+import { moveFocus } from "../../../shared/ui/focus.ts";
+import type { PictureProps } from "./controls.ts";
+import { breakFace, isCut } from "../faces/link.ts";
+import { tonesOf } from "../faces/tones.ts";
+import { along, distance, lengthOf, nearestOn, pathData, type Point } from "../marks/geometry.ts";
+import type { LinkContent } from "../scene/link-content.ts";
+import css from "./links.module.css";
+import { cssOf } from "../marks/marks.ts";
+import { MotionContext, useLoop } from "./motion.ts";
+import { Marks, Stroke } from "./paint.tsx";
+import type { Scene } from "../scene.ts";
+import { Sheet } from "./sheet.tsx";
+import { boxStyle, flag, translation } from "./style.ts";
+
+const TARGET_WIDTH = 24;
+const HEARTBEAT_MS = 900;
+const HEARTBEAT_FRAMES = 12;
+
+/** The id of the link under the pointer. */
+const usePointed = create<string | null>(() => null);
+
+export function Links({ scene, controls }: PictureProps) {
+  const { layout, faces } = scene;
+  const all = faces.raft.links.map(({ link }) => link);
+  const pointed = usePointed();
+  const isMoving = use(MotionContext) !== null;
+  /** Where several targets overlap, the nearest corner wins. */
+  const linkAt = ({ currentTarget, clientX, clientY }: PointerEvent): LinkContent | undefined => {
+    const { x, y, width } = currentTarget.getBoundingClientRect();
+    const point: Point = { x: ((clientX - x) * layout.width) / width, y: ((clientY - y) * layout.width) / width };
+    const near = all.filter(({ path }) => nearestOn(path, point).away <= TARGET_WIDTH / 2 + 1);
+    return near.sort((a, b) => distance(a.breakAt, point) - distance(b.breakAt, point))[0];
+  };
+  const act = (event: PointerEvent): void => {
+    const link = event.button === 0 ? linkAt(event) : undefined;
+    if (link !== undefined && (event.pointerType !== "touch" || isCut(link))) controls?.linkAction(link).run();
+  };
+  return (
+    <>
+      <Sheet
+        room={layout}
+        onPointerMove={(event) => event.pointerType !== "touch" && usePointed.setState(linkAt(event)?.id ?? null, true)}
+        onPointerLeave={() => usePointed.setState(null, true)}
+        onPointerUp={act}
+      >
+        {faces.raft.links.map(({ link, marks: [line] }) => (
+          <g
+            key={link.id}
+            className={css["link"]}
+            data-link={link.id}
+            data-look={link.look}
+            data-pointed={flag(link.id === pointed)}
+          >
+            <Stroke line={line} />
+            {controls && <path d={pathData(link.path)} className={css["target"]} strokeWidth={TARGET_WIDTH} />}
+          </g>
+        ))}
+      </Sheet>
+      <div className={css["signs"]}>
+        <Marks of={faces.raft.signs.marks} />
+      </div>
+      {isMoving && all.map((link) => link.hasHeartbeats && <Heartbeat key={link.id} link={link} scene={scene} />)}
+    </>
+  );
+}
+
+/** A leader sends ten heartbeats a second, so one dot stands for several. */
+function Heartbeat({ link: { id, path }, scene }: { readonly link: LinkContent; readonly scene: Scene }) {
+  const length = lengthOf(path);
+  const keyframes = Array.from({ length: HEARTBEAT_FRAMES + 1 }, (_, i) => ({
+    transform: translation(along(path, (length * i) / HEARTBEAT_FRAMES)),
+  }));
+  const dot = useLoop<HTMLElement>(keyframes, HEARTBEAT_MS);
+  const style = { background: cssOf(tonesOf(scene).fill("leading")) };
+  return (
+    <i
+      ref={dot}
+      className={css["heartbeat"]}
+      style={style}
+      data-heartbeat={id}
+      data-small={flag(scene.layout.radius < 20)}
+    />
+  );
+}
+
+/** Each link's corner is a button, and all of them share one tab stop. An intact link shows its button only on demand. */
+export function Breaks({ scene, controls }: PictureProps) {
+  const { links, breaks } = scene.faces.raft;
+  const all = links.length === 0 ? [] : [...scene.links, ...scene.wires];
+  const pointed = usePointed();
+  const [focused, setFocused] = useState<string | null>(null);
+  const isTouch = useRef(false);
+  const stop = all.find(({ id }) => id === focused) ?? all[0];
+  return (
+    <div role="toolbar" aria-label={controls?.linksLabel} className={scene.layout.lines && css["many"]}>
+      {all.map((link) => {
+        const { id } = link;
+        const action = controls?.linkAction(link);
+        if (action === undefined && !isCut(link)) return null;
+        const { box, marks } = breaks.find((one) => one.link === link) ?? breakFace(scene, link);
+        return (
+          <button
+            key={id}
+            type="button"
+            className={css["break"]}
+            style={boxStyle(box)}
+            data-break={id}
+            data-cut={flag(isCut(link))}
+            data-pointed={flag(id === pointed)}
+            data-hint={action?.label}
+            aria-label={action?.label}
+            aria-hidden={action === undefined || undefined}
+            disabled={action === undefined}
+            tabIndex={link === stop ? 0 : -1}
+            onFocus={() => setFocused(id)}
+            onKeyDown={(event) => moveFocus(event, event.currentTarget.parentElement)}
+            onPointerDown={({ pointerType }) => (isTouch.current = pointerType === "touch")}
+            onClick={({ detail }) => (isCut(link) || detail === 0 || !isTouch.current) && action?.run()}
+          >
+            <Marks of={marks} within={box} />
+          </button>
+        );
+      })}
+    </div>
+  );
+}

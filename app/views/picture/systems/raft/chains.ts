@@ -1,0 +1,51 @@
+/** The steps of an election, and of a follower that catches up. */
+import { type Leg, tablesOf } from "../../../../../engine/index.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { type Chain, hasArrived, isCommitted, isQuiet, ofKind, type StepName, stepsOf } from "../../model/chain.ts";
+import { splitVoteOf } from "./split-vote.ts";
+
+/** @param legs one campaign's, or none while every timer still runs */
+export function electionChain(view: Mirror, legs: readonly Leg[]): Chain {
+  const { at, status, candidacies, settings } = view;
+  const [first] = legs;
+  const requests = ofKind(legs, "vote-request");
+  const noOp = ofKind(legs, "propose")[0]?.entry;
+  const entry = tablesOf(view)?.entries?.get(noOp ?? "");
+  const hasWon = noOp !== undefined;
+  const progress: [StepName, boolean][] = [
+    ["silence", first !== undefined],
+    ["timer", requests.length > 0],
+    ["campaigns", requests.some((leg) => hasArrived(leg, at))],
+    ["votes", hasWon],
+    ["leads", isCommitted(entry)],
+  ];
+  // A leader that hands over is never silent. Without pre-votes, the timer and the request are one instant.
+  const isTransfer = first?.cause?.is === "campaign" && first.cause.isTransfer;
+  const hasPreVote = first === undefined ? settings.preVote : first.kind === "pre-vote-request";
+  const steps = progress.filter(([name]) => (name === "silence" ? !isTransfer : name !== "timer" || hasPreVote));
+  const round = candidacies.findLast(({ candidate }) => candidate === first?.from);
+  const hasFailed = hasWon ? entry?.stage === "lost" : status.leader === null && round?.outcome === "lost";
+  const isSplit = splitVoteOf(view) !== null;
+  const isStuck = first !== undefined && isQuiet(legs, view);
+  return {
+    id: first?.id ?? 0,
+    kind: "election",
+    steps: stepsOf(steps, (name) =>
+      hasFailed || (isSplit && name === "votes") ? "failed" : isStuck ? "stuck" : "now",
+    ),
+    legs,
+    entry,
+  };
+}
+
+export function catchUpChain(view: Mirror, legs: readonly Leg[]): Chain {
+  // Only the last copy has all that the follower lacked.
+  const entry = ofKind(legs, "copy").at(-1)?.entry;
+  const acks = ofKind(legs, "ack").filter((leg) => leg.entry === entry);
+  const progress = [
+    ["resends", acks.length > 0],
+    ["catches-up", acks.some((leg) => hasArrived(leg, view.at))],
+  ] as const;
+  const steps = stepsOf(progress, () => (isQuiet(legs, view) ? "stuck" : "now"));
+  return { id: legs[0]?.id ?? 0, kind: "catch-up", steps, legs, entry: tablesOf(view)?.entries?.get(entry ?? "") };
+}

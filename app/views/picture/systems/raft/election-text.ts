@@ -1,0 +1,72 @@
+/** Words an election's steps. A step that has not happened names no winner. */
+import { linkKey, type ProcessId } from "../../../../../engine/index.ts";
+import type { Language } from "../../../../i18n/language.ts";
+import { defineMessages } from "../../../../i18n/messages.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { type Chain, type ChainStep, ofKind } from "../../model/chain.ts";
+import { rivalsIn } from "./split-vote.ts";
+
+export const ELECTION_MESSAGES = defineMessages({
+  en: {
+    silence: "heartbeats stop",
+    unanswered: (id: string) => `${id} loses its quorum`,
+    timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
+    timerFailed: (id: string) => `${id}’s pre-vote finds no majority`,
+    campaigns: (id: string | null) => `${id ?? "a candidate"} asks for votes`,
+    timers: (count: number) => `${count} timers run out`,
+    rivals: (names: string) => `${names} ask for votes`,
+    votes: "a majority votes",
+    votesFailed: "no majority: they will try again",
+    leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
+  },
+  zh: {
+    silence: "心跳停止",
+    unanswered: (id) => `${id} 失去多数派`,
+    timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
+    timerFailed: (id) => `${id} 的预投票没有得到多数`,
+    campaigns: (id) => (id === null ? "候选者请求投票" : `${id} 请求投票`),
+    timers: (count) => `${count} 个计时器到期`,
+    rivals: (names) => `${names} 请求投票`,
+    votes: "多数派投票",
+    votesFailed: "没有多数：将再次选举",
+    leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
+  },
+});
+
+export function electionText(
+  { name, state }: ChainStep,
+  { legs }: Chain,
+  view: Mirror,
+  { lang, list }: Language,
+): string {
+  const messages = ELECTION_MESSAGES[lang];
+  const [first] = legs;
+  // The candidates of one term share one chain.
+  const own = view.candidacies.findLast((one) => one.candidate === first?.from && !one.pre);
+  const rivals =
+    own && ofKind(legs, "vote-request").length > 0 ? rivalsIn(view, own.term).map((one) => one.candidate) : [];
+  const candidate = state === "to-come" ? null : (first?.from ?? null);
+  const isInVain = state === "failed" || state === "stuck";
+  switch (name) {
+    case "silence": {
+      const unanswered = unansweredLeader(view);
+      return unanswered === undefined ? messages.silence : messages.unanswered(unanswered);
+    }
+    case "timer":
+      if (rivals.length > 1) return messages.timers(rivals.length);
+      return isInVain && candidate !== null ? messages.timerFailed(candidate) : messages.timer(candidate);
+    case "campaigns":
+      return rivals.length > 1 ? messages.rivals(list(rivals.sort())) : messages.campaigns(candidate);
+    case "votes":
+      return isInVain ? messages.votesFailed : messages.votes;
+    default:
+      return messages.leads(candidate);
+  }
+}
+
+/** A leader whose heartbeats still arrive everywhere, although it gets too few answers. */
+function unansweredLeader({ members, memberIds, cuts, status }: Mirror): ProcessId | undefined {
+  if (status.leader !== null) return undefined;
+  const leaders = [...members.values()].filter(({ role, liveness }) => role === "leader" && liveness === "running");
+  return leaders.find(({ id }) => memberIds.every((other) => !cuts.has(linkKey({ from: id, to: other }))))?.id;
+}

@@ -1,0 +1,50 @@
+/** Words a read's steps. */
+import type { ProcessId } from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import { defineMessages } from "../../../../i18n/messages.ts";
+import type { Chain, ChainStep } from "../../model/chain.ts";
+import { REPLICATION_MESSAGES } from "./step-text.ts";
+
+export const READ_MESSAGES = defineMessages({
+  en: {
+    reads: (who: string, member: string) => `${who} asks ${member}`,
+    consults: (member: string) => `${member} asks the leader`,
+    consultsStuck: (member: string) => `${member} reaches no leader`,
+    confirms: "a majority confirms the leader",
+    confirmsStuck: "no majority confirms the leader",
+    answers: (member: string) => `${member} answers`,
+    answersAlone: (member: string) => `${member} answers alone, and asks no leader`,
+    answerStuck: "no answer arrives",
+    answerFailed: "the read fails",
+  },
+  zh: {
+    reads: (who, member) => `${who} 询问 ${member}`,
+    consults: (member) => `${member} 询问领导者`,
+    consultsStuck: (member) => `${member} 联系不到领导者`,
+    confirms: "多数派确认领导者",
+    confirmsStuck: "没有多数派确认领导者",
+    answers: (member) => `${member} 答复`,
+    answersAlone: (member) => `${member} 独自答复，不问领导者`,
+    answerStuck: "没有收到答复",
+    answerFailed: "读取失败",
+  },
+});
+
+export function readText(
+  { name, state }: ChainStep,
+  { legs: [first] }: Chain,
+  nameOf: (client: ProcessId) => string,
+  lang: Lang,
+): string {
+  const messages = READ_MESSAGES[lang];
+  if (first === undefined) return "";
+  const who = nameOf(first.from);
+  const isInVain = state === "stuck" || state === "failed";
+  if (name === "reads") return isInVain ? REPLICATION_MESSAGES[lang].askStuck(who) : messages.reads(who, first.to);
+  if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(first.to);
+  if (name === "confirms") return isInVain ? messages.confirmsStuck : messages.confirms;
+  if (isInVain) return state === "stuck" ? messages.answerStuck : messages.answerFailed;
+  return (first.cause?.is === "read" && first.cause.isLinearizable ? messages.answers : messages.answersAlone)(
+    first.to,
+  );
+}

@@ -1,0 +1,141 @@
+/** The lock's one key on the primary, and the clients that poll for it. */
+import {
+  clientName,
+  type LabView,
+  type Micros,
+  MS,
+  type ProcessId,
+  readingOf,
+  type RedisWrite,
+  SECOND,
+  WALL_AT_START,
+} from "../../../../../engine/index.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import type { Language } from "../../../../i18n/language.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import { NAMED_MAX } from "../../../stage/lock/card-model.ts";
+import { letterOf } from "../../model/client-model.ts";
+import { STACK_MESSAGES } from "../../model/messages.ts";
+import { EMPTY_STORE, type KeyContent } from "../../model/content.ts";
+import { asDeleted, leaseContent } from "../../scene/key-content.ts";
+import { PICTURE_MESSAGES } from "../../scene/messages.ts";
+import type { ShownStore } from "../../model/stack-model.ts";
+import { isRunning, keyOn, primaryFault, primaryOf, redisOf, replacedPrimaries, writeOf, writesOn } from "./facts.ts";
+import { REDIS_MESSAGES } from "./messages.ts";
+
+/** The time in a timestamp lock's value, counted from the run's start. Null for any other value. */
+export function deadlineIn(value: string): Micros | null {
+  return /^\d{13}$/.test(value) ? Number(value) * MS - WALL_AT_START : null;
+}
+
+/** Nobody can compare thirteen digits, so a wall clock's time is given in seconds since the clients started. */
+export function clockText({ lab }: Mirror, reading: Micros, lang: Lang): string {
+  return PICTURE_MESSAGES[lang].seconds(((reading - (lab?.startsAt ?? 0)) / SECOND).toFixed(1));
+}
+
+const clockOf = (view: Mirror, id: ProcessId, lang: Lang): string =>
+  clockText(view, readingOf(redisOf(view).clocks.get(id), view.at), lang);
+
+/** Each holder's value gets a card of its own. */
+export const keyIdOf = ({ key, value }: RedisWrite): string => `${key} = ${value}`;
+
+export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyContent {
+  const messages = REDIS_MESSAGES[lang];
+  const stack = STACK_MESSAGES[lang];
+  const { value, owner } = write;
+  const letter = letterOf(owner);
+  const name = stack.keyOf(letter);
+  const place = view.lab?.queue.find(({ identity }) => identity === value);
+  const deadline = deadlineIn(value);
+  const setting = writesOn(view, primaryOf(view)).find((one) => one.value === value && one.effect === "set");
+  // A client that loses the race for an expired timestamp overwrites the value, but does not get the lock.
+  const countdown =
+    place ?? (deadline !== null && deadline > view.at ? { expiresAt: deadline, span: deadline - write.at } : null);
+  const lease = leaseContent(
+    countdown?.expiresAt === null ? null : { id: null, countdown, status: countdown ? "elsewhere" : "revoking" },
+    view.at,
+    lang,
+  );
+  const words =
+    deadline === null || owner === null
+      ? {
+          remark: [value, `${value.slice(0, 8)}…`],
+          timer: messages.ttl,
+          left: lease.lease ? lease.left : messages.noTtl,
+        }
+      : {
+          remark: [messages.until(clockText(view, deadline, lang))],
+          timer: messages.clockOf(letter),
+          left: [clockOf(view, owner, lang)],
+        };
+  const rank = place ? stack.holder : "";
+  return {
+    ...lease,
+    ...words,
+    is: "key",
+    id: keyIdOf(write),
+    name,
+    owner,
+    letter,
+    ownName: "",
+    isOwners: true,
+    rank,
+    value: null,
+    holds: place !== undefined,
+    isOrphan: place?.remark === "orphaned",
+    watches: null,
+    order: 0,
+    entry: setting?.index,
+    label: `${name}: ${[rank, words.remark[0], `${words.timer[0]} ${words.left[0]}`].filter(Boolean).join(", ")}`,
+  };
+}
+
+export function redisStore(view: Mirror, keys: readonly KeyContent[], language: Language): ShownStore {
+  const { lang } = language;
+  const { holder, singleAbout } = PICTURE_MESSAGES[lang];
+  const member = primaryOf(view);
+  const isGone = primaryFault(view) === "down";
+  return {
+    member,
+    title: PICTURE_MESSAGES[lang].storeOf(member),
+    status: isGone ? REDIS_MESSAGES[lang].storeDown(member) : [""],
+    isBehind: isGone,
+    content(lab, chain) {
+      const write = writeOf(view, chain?.legs ?? []);
+      const isDeleted = keys.length === 0 && write?.effect === "delete" && write.server === member;
+      const deleted = isDeleted ? [asDeleted(redisKey(view, write, lang), lang)] : [];
+      return {
+        ...EMPTY_STORE,
+        form: "single",
+        keys,
+        deleted,
+        holder,
+        about: singleAbout,
+        watchers: pollersText(view, lab, language),
+      };
+    },
+    changedBy: () => ({ id: "", order: 0 }),
+  };
+}
+
+/** A waiter judges a timestamp by its own clock, so the one that is furthest ahead is named. */
+function pollersText(view: Mirror, { clients }: LabView, { lang, list }: Language): string {
+  const messages = REDIS_MESSAGES[lang];
+  const waiting = clients.filter(({ standing }) => standing === "waiting");
+  const ids = waiting.flatMap(({ id, liveness, held }) => (liveness === "running" && !held ? id : []));
+  const readingAt = (id: ProcessId): Micros => readingOf(redisOf(view).clocks.get(id), view.at);
+  const [fastest] = waiting.map(({ id }) => id).sort((a, b) => readingAt(b) - readingAt(a));
+  if (fastest === undefined) return messages.nobodyPolls;
+  const namesOf = (some: readonly ProcessId[]): string =>
+    some.length > NAMED_MAX ? PICTURE_MESSAGES[lang].manyClients(some.length) : list(some.map(clientName));
+  // These clients do not ask the server whose store is shown, so its key tells nothing about their wait.
+  for (const server of replacedPrimaries(view).filter((id) => isRunning(view, id))) {
+    const misled = ids.filter((id) => redisOf(view).connections.get(id)?.member === server);
+    if (misled.length > 0) return messages.asksReplaced(namesOf(misled), misled.length, server);
+  }
+  const polls = ids.length === 0 ? messages.mustAsk : messages.polls(namesOf(ids), ids.length);
+  const deadline = deadlineIn(keyOn(view, primaryOf(view))?.value ?? "");
+  return deadline === null
+    ? polls
+    : messages.clocks(clockText(view, deadline, lang), clientName(fastest), clockOf(view, fastest, lang));
+}

@@ -1,0 +1,23 @@
+/** Menus and panels stay inside the window. */
+import { member } from "../cluster.ts";
+import { expect, test } from "../harness.ts";
+import { linkAfter } from "../../fixtures/states.ts";
+
+test("an open menu stays inside a window that becomes narrow", async ({ page }) => {
+  await page.goto("/?sandbox=etcd&members=4");
+  await member(page, "n3").click({ button: "right" });
+  await expect(page.getByRole("menu")).toBeVisible();
+  await page.setViewportSize({ width: 360, height: 700 });
+  await expect(page.getByRole("menu")).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+});
+
+for (const width of [360, 530, 600, 683])
+  test(`a member's panel stays inside a window of ${width} px`, { tag: width === 360 ? [] : "@long" }, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 700 });
+    await page.goto(`/#${await linkAfter("run; at 2")}`);
+    await member(page, "n3").click({ button: "right" });
+    await expect(page.getByRole("menu")).toBeInViewport({ ratio: 0.99 });
+  });

@@ -1,4 +1,0 @@
-import { ENGINE_VERSION } from "../../scenario/version.ts";
-import { describeGoldenRuns } from "./testing.ts";
-
-describeGoldenRuns(ENGINE_VERSION);

@@ -1,2 +1,0 @@
-/** Engine entry point for the cases about Raft's rules. The app loads it when the user opens one. */
-export { RULE_CASES } from "./scenario/rule-cases.ts";
