@@ -15,7 +15,7 @@ import { declarationOf } from "../../engine/labs/catalog.ts";
 import { COMMANDS } from "../../engine/sim/commands/table.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { range } from "../../engine/story/sliders/slider.ts";
-import { CONTROLS } from "../../engine/story/sliders/index.ts";
+import { SLIDERS } from "../../engine/story/sliders/index.ts";
 import { RUN_FILES } from "./corpus.ts";
 import { COMMAND_TYPES, linesOf, PROGRAM_IDS, SCENE_COUNTS, STORY_IDS, words } from "./surface.ts";
 
@@ -53,7 +53,7 @@ it.each([
   ["crashes", range(0, 4)],
   ["election-timeout", [150, 151, 155, 175, 200, 300]],
 ])("the values of the slider %s", (name, values) => {
-  expect(CONTROLS.find((control) => control.name === name)?.values).toEqual(expect.arrayContaining(values));
+  expect(SLIDERS.find((control) => control.name === name)?.values).toEqual(expect.arrayContaining(values));
 });
 
 it("the facts of a challenge's goals", () => {

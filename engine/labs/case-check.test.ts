@@ -4,7 +4,7 @@ import { runLabCase } from "../verify/lab-case.ts";
 import { LAB_CASES } from "./all-cases.ts";
 import { releaseOf } from "./config.ts";
 import { A, at, B, doing, fairLab, labOf, N2, who } from "./cases/parts.ts";
-import { checkStory } from "./case-check.ts";
+import { checkCase } from "./case-check.ts";
 import type { LabCase } from "./case.ts";
 
 const MINE: LabCase = {
@@ -55,7 +55,7 @@ describe("a story", () => {
     expect(runLabCase({ ...MINE, expect: [{ type: "progress", seconds: 30 }] }).problems).toEqual([]);
   });
   it("in this repository has no lint errors", () => {
-    expect(LAB_CASES.flatMap((story) => checkStory(story).wrong.map((line) => [story.id, line]))).toEqual([]);
+    expect(LAB_CASES.flatMap((story) => checkCase(story).wrong.map((line) => [story.id, line]))).toEqual([]);
   });
 
   const cases: readonly (readonly [string, Partial<LabCase>, string])[] = [

@@ -21,7 +21,7 @@ interface Mistakes {
   readonly never?: string | undefined;
 }
 
-export function checkStory({ lab, steps, endsAt, expect }: LabCase): Mistakes {
+export function checkCase({ lab, steps, endsAt, expect }: LabCase): Mistakes {
   if (!(endsAt > 0 && endsAt <= STORY_SECONDS_MAX))
     return { wrong: [], never: `endsAt is ${endsAt} s, and may be up to ${STORY_SECONDS_MAX} s` };
   const known = new Set<ProcessId>([...clientIds(lab), ...serverSpecs(lab).map(({ id }) => id), RESOURCE]);

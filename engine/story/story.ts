@@ -77,17 +77,17 @@ export interface StoryScript {
   /** The sliders that belong to the story: the question that each answers, by name. */
   readonly controls?: Readonly<Record<string, Localized>>;
   /** Set if the script is a slider's. Scene `i` is then a chapter of its own, which shows `control.values[i]`. */
-  readonly control?: RecordedControl;
+  readonly control?: RecordedSlider;
 }
 
 /** A slider with the outcome of a run at each of its values. */
-export interface RecordedControl {
+export interface RecordedSlider {
   readonly name: string;
   /** The id of the story that the slider belongs to. */
   readonly story: string;
   /** The index of the value whose replay is shipped. */
   readonly initial: number;
-  readonly values: readonly ControlValue[];
+  readonly values: readonly SliderValue[];
   /** The span of the lanes that the first and last values mark, in seconds, if a value is a time on the lanes. */
   readonly extent?: readonly [number, number];
   /** For the election experiment: the results at the initial value. */
@@ -99,7 +99,7 @@ export type Downtime = number | null;
 /** The result of each trial under each rule. */
 export type Downtimes = Readonly<Record<TimerRule, readonly Downtime[]>>;
 
-export interface ControlValue {
+export interface SliderValue {
   readonly value: number;
   /** A phrase that contains the value, such as "A is paused for 18 s". */
   readonly label: Localized;
@@ -113,7 +113,7 @@ export interface ControlValue {
 }
 
 /** A slider is shipped as a story with this id. */
-export const controlStoryId = (name: string): string => `control-${name}`;
+export const sliderStoryId = (name: string): string => `control-${name}`;
 
 /** A step of the course is a story, by its id, or a challenge. */
 export const challengeStepId = (id: string): string => `challenge=${id}`;

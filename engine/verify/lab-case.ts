@@ -1,7 +1,7 @@
 /** Runs a lock case as a scenario, and lists what contradicts it. */
 import { assert, present } from "../base/assert.ts";
 import { inMicros, SECOND } from "../base/units.ts";
-import { checkStory } from "../labs/case-check.ts";
+import { checkCase } from "../labs/case-check.ts";
 import type { LabCase } from "../labs/case.ts";
 import { labRunConfig } from "../run/labs.ts";
 import type { TraceListener } from "../sim/simulator.ts";
@@ -40,7 +40,7 @@ export function scenarioOf({ lab, seed, steps, endsAt, expect }: LabCase): Scena
 }
 
 export function runLabCase(story: LabCase, listener?: TraceListener): LabCaseResult {
-  const { wrong, never } = checkStory(story);
+  const { wrong, never } = checkCase(story);
   assert(never === undefined, `story ${story.id}: ${never}`);
   const instants = story.steps.flatMap(({ when }) => ("at" in when ? [when.at] : []));
   const late = instants.find((at, i) => at < (instants[i - 1] ?? at));

@@ -6,18 +6,18 @@ import { LabFold, WHOLE_HISTORY } from "../labs/fold/fold.ts";
 import type { ProcessId } from "../sim/command.ts";
 import type { TraceEvent } from "../sim/events.ts";
 import type { LabView } from "../trace/lab-view.ts";
-import { StoryFacts } from "./checkers/story-facts.ts";
+import { CaseFacts } from "./checkers/case-facts.ts";
 import type { LockClaim, LockClients } from "./state.ts";
 
 export class LabObserver implements LockClients {
   readonly ids: readonly ProcessId[];
-  readonly facts: StoryFacts;
+  readonly facts: CaseFacts;
   readonly #fold: LabFold;
 
   constructor(lab: LabConfig) {
     assertLab(lab);
     this.ids = clientIds(lab);
-    this.facts = new StoryFacts(lab);
+    this.facts = new CaseFacts(lab);
     this.#fold = new LabFold(lab, null, WHOLE_HISTORY);
   }
 

@@ -1,6 +1,6 @@
 /** Benchmarks sliders with a warm worker: from an input to its picture, and the 200 crashes of the experiment. */
 import type { Page } from "@playwright/test";
-import { CONTROLS } from "../../engine/story/sliders/index.ts";
+import { SLIDERS } from "../../engine/story/sliders/index.ts";
 import { type Measurement, median, spread } from "./benchmark.ts";
 import type { BrowserFixture } from "./browser.ts";
 
@@ -32,7 +32,7 @@ export async function sliderInput(
   start: "at once" | "prepared",
 ): Promise<Measurement> {
   const times: number[] = [];
-  for (const { name, values } of CONTROLS.filter(({ measure }) => measure === undefined)) {
+  for (const { name, values } of SLIDERS.filter(({ measure }) => measure === undefined)) {
     const { page, context } = await newPage();
     await page.goto(`${site.address}?control=${name}`);
     await (start === "prepared" ? page.locator("[data-prepared]") : page.getByRole("slider")).waitFor();

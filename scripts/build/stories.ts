@@ -28,8 +28,8 @@ export async function buildOutcomes({ out }: Job) {
 }
 
 export async function buildSliders(job: Job) {
-  const { controlStories, replayOf } = await loadStories();
-  writeReplays(job, controlStories().map(replayOf));
+  const { sliderStories, replayOf } = await loadStories();
+  writeReplays(job, sliderStories().map(replayOf));
 }
 
 function writeReplays({ out, files }: Job, replays: readonly BuiltReplay[]) {

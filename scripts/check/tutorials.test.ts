@@ -13,7 +13,7 @@ const MISTAKEN = `// engine/labs/locks/etcd-fair/cases/mistaken.ts
 import type { LabCase } from "../../../case.ts";
 import { A, fairLab, who } from "../../../cases/parts.ts";
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "my-mistake",
     lab: fairLab("published", [who(0)]),

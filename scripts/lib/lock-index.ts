@@ -15,7 +15,7 @@ const INDEXES = {
   programs: { files: /^([^/]+)\/programs\.ts$/, name: "PROGRAMS" },
   oracle: { files: /^([^/]+)\/oracle\.ts$/, name: "oracle" },
   "close-up": { files: /^([^/]+)\/close-up\.ts$/, name: "closeUp" },
-  cases: { files: /^([^/]+\/cases\/[^/]+)\.ts$/, name: "STORIES" },
+  cases: { files: /^([^/]+\/cases\/[^/]+)\.ts$/, name: "CASES" },
   comparisons: { files: /^([^/]+)\/comparisons\.ts$/, name: "COMPARISONS" },
   en: { files: /^([^/]+)\/en\.ts$/, name: "EN" },
   zh: { files: /^([^/]+)\/zh\.ts$/, name: "ZH" },

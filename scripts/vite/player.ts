@@ -44,7 +44,7 @@ const STARTUP = ["app/pages/embed/main.ts", "app/pages/embed/host.ts"].map(sourc
 
 const STACK = sourceId(LAYER_VIEWS.etcd);
 const TERMINALS = sourceId(LAYER_VIEWS.terminals);
-const ON_ETCD = [TERMINALS, sourceId(LAYER_VIEWS.plain)];
+const ON_ETCD = [TERMINALS, sourceId(LAYER_VIEWS.tour)];
 const OTHER_PICTURES = [LAYER_VIEWS.redis, LAYER_VIEWS.zookeeper, LAYER_VIEWS.register].map(sourceId);
 const OTHER_LIVE_PICTURES = [
   "app/pages/embed/live/live-stage.tsx",
@@ -59,7 +59,7 @@ const WITHOUT_ENGINE = [
   "app/pages/embed/live/content.tsx",
   "app/pages/talk/start.tsx",
   LAYER_VIEWS.terminals,
-  LAYER_VIEWS.plain,
+  LAYER_VIEWS.tour,
   LAYER_VIEWS.members,
   LAYER_VIEWS.drawing,
   LAYER_VIEWS.redis,
@@ -260,7 +260,7 @@ function partOf(ids: readonly string[]): Chunk["part"] {
   for (const id of ids) {
     const [system, story] = [
       systemOfModule(id) ?? guestPartOf(id),
-      /virtual:stories\/(?!topics$|controls$)(.+)/.exec(id)?.[1],
+      /virtual:stories\/(?!topics$|sliders$)(.+)/.exec(id)?.[1],
     ];
     if (system !== undefined) return `system:${system}`;
     if (story !== undefined) return `story:${story}`;

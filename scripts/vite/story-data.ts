@@ -16,7 +16,7 @@ export const replayQuery = () => `?${hashSources(["engine"])}`;
 /**
  * `virtual:stories` lists the stories that have scenes. Their replays are imported from the site's `replays/`, so the
  * page can be built without running them. `virtual:stories/topics` has their topics, which the first paint does not
- * need, and `virtual:stories/controls` lists the sliders. `virtual:stories-engines` loads the lessons' small engines
+ * need, and `virtual:stories/sliders` lists the sliders. `virtual:stories-engines` loads the lessons' small engines
  * from the site's `engines/`. `virtual:stories/opening/NAME` is a page's first moment, and
  * `virtual:stories/first-words` has the words that those moments show.
  */
@@ -30,13 +30,13 @@ export function narratedStories(): Plugin {
       if (id.endsWith("/first-words")) return `export default ${JSON.stringify(FIRST_WORDS)};`;
       const page = id.split("/opening/")[1];
       if (page !== undefined) return `export default ${literal(await openingOf(page))};`;
-      const { CONTROL_NAMES, COURSE, NARRATED_STORIES } = storiesWith(await replayFolder());
+      const { SLIDER_NAMES, COURSE, NARRATED_STORIES } = storiesWith(await replayFolder());
       if (id.endsWith("/topics")) return topicsOf(NARRATED_STORIES);
       // The development server makes a folder of each slash in an id, which would move its relative URLs.
       if (id.endsWith("-engines")) return enginesOf(LESSON_NEEDS);
       const url = `new URL(/* @vite-ignore */ "../replays/" + id + ".js${replayQuery()}", import.meta.url)`;
       const load = `const load = (id) => import(/* @vite-ignore */ ${url}.href).then(async (module) => ({ default: await module.default }));`;
-      if (id.endsWith("/controls")) return load + controlsOf(CONTROL_NAMES, (story) => `load("${story}")`);
+      if (id.endsWith("/sliders")) return load + slidersOf(SLIDER_NAMES, (story) => `load("${story}")`);
       const index = indexOf(NARRATED_STORIES, (story) => `load("${story.id}")`);
       return `${load}\n${index}\nexport const COURSE = ${JSON.stringify(COURSE)};`;
     }),
@@ -51,7 +51,7 @@ export const LAYER_VIEWS: Readonly<Record<Layers, string>> = {
   members: "app/views/story/stage/members/story-members.tsx",
   outcomes: "app/views/story/stage/outcomes.tsx",
   etcd: "app/views/story/stage/stack/story-etcd.tsx",
-  plain: "app/views/story/stage/stack/story-tour.tsx",
+  tour: "app/views/story/stage/stack/story-tour.tsx",
   redis: "app/views/story/stage/stack/story-redis.tsx",
   zookeeper: "app/views/story/stage/stack/story-zookeeper.tsx",
   register: "app/views/story/stage/stack/story-register.tsx",
@@ -68,10 +68,10 @@ export function bundledStories(replays: readonly BuiltReplay[]) {
     return `${stages.join("")}export default ${literal(replay)};`;
   };
   const stories = replays.flatMap(({ story }) => (story.script.control ? [] : story));
-  const controls = replays.flatMap(({ story }) => story.script.control?.name ?? []);
+  const sliders = replays.flatMap(({ story }) => story.script.control?.name ?? []);
   return virtualModule("stories", (id) => {
     if (id.endsWith("/topics")) return topicsOf(stories);
-    if (id.endsWith("/controls")) return controlsOf(controls, (story) => `import("virtual:stories/${story}")`);
+    if (id.endsWith("/sliders")) return slidersOf(sliders, (story) => `import("virtual:stories/${story}")`);
     const replay = replays.find(({ story }) => id.endsWith(`/${story.id}`));
     if (replay !== undefined) return moduleOf(replay);
     return `import { INCLUDED_STORY } from "/app/pages/embed/included-story.ts";
@@ -94,9 +94,9 @@ function indexOf(
 }
 
 /** @param loader an expression for a slider's replay module */
-function controlsOf(names: readonly string[], loader: (storyId: string) => string) {
+function slidersOf(names: readonly string[], loader: (storyId: string) => string) {
   const rows = names.map((name) => `["${name}", async () => ${loader(`control-${name}`)}]`);
-  return `export const CONTROLS = new Map([${rows.join()}]);`;
+  return `export const SLIDERS = new Map([${rows.join()}]);`;
 }
 
 function enginesOf(lessons: typeof import("../build/lesson-needs.ts").LESSON_NEEDS) {

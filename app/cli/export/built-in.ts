@@ -7,10 +7,10 @@ import { FIRST_LOCK_STORY, FIRST_SPEC } from "../../playback/live/subjects.ts";
 import { CHALLENGE_IDS } from "../../shared/challenge/open.ts";
 import { readParameters } from "../../shared/url/parameters.ts";
 import { SANDBOX_PARAMETERS } from "../../shared/url/site.ts";
-import { controlStoryId, type Story } from "../../../engine/api/replay.ts";
+import { sliderStoryId, type Story } from "../../../engine/api/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import { CONTROLS } from "../../../engine/story/sliders/index.ts";
-import { storyOfControl } from "../../../engine/story/sliders/stories.ts";
+import { SLIDERS } from "../../../engine/story/sliders/index.ts";
+import { storyOfSlider } from "../../../engine/story/sliders/stories.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
 
 export interface StorySource {
@@ -34,7 +34,7 @@ export function pageNamed(given: string): URLSearchParams {
   const story = STORY_PAGE.exec(given)?.[1] ?? storyNamed(given)?.id;
   if (story !== undefined) return new URLSearchParams({ story });
   if (CHALLENGE_IDS.includes(given)) return new URLSearchParams({ challenge: given });
-  if (CONTROLS.some(({ name }) => name === given)) return new URLSearchParams({ control: given });
+  if (SLIDERS.some(({ name }) => name === given)) return new URLSearchParams({ control: given });
   const [, afterUrl, bare] = WITH_PARAMETERS.exec(given.replace(/^control-(?=[\w-]*$)/, "control=")) ?? [];
   return new URLSearchParams((afterUrl ?? bare)?.replace("#", "&"));
 }
@@ -57,12 +57,12 @@ function knownStory(id: string): Story {
 }
 
 function slider(name: string, value: string | null): StorySource {
-  const control = CONTROLS.find((one) => one.name === name);
+  const control = SLIDERS.find((one) => one.name === name);
   if (control === undefined) {
-    const ids = CONTROLS.map((one) => controlStoryId(one.name));
+    const ids = SLIDERS.map((one) => sliderStoryId(one.name));
     throw new Error(`There is no slider "${name}". The sliders are ${ids.join(", ")}.`);
   }
-  const story = storyOfControl(control, (plot) => recordReplay(ALL_SYSTEMS, plot));
+  const story = storyOfSlider(control, (plot) => recordReplay(ALL_SYSTEMS, plot));
   return { kind: "story", story, named: { control: name, ...(value !== null && { value }) } };
 }
 

@@ -4,7 +4,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import { loadLang } from "../../i18n/language.ts";
 import type { OutgoingRun } from "../../playback/outgoing.ts";
 import { imageBlob } from "./image.ts";
-import { type Clip, clipOf, imageAt, labelled, plainClip, STILL_SECONDS } from "./clip.ts";
+import { type Clip, clipOf, imageAt, labelled, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
 import type { Appearance } from "./draw/style.ts";
 import type { ShownHead } from "../../views/picture/shown-head.ts";
 import { runTitle } from "../../views/run-title.ts";
@@ -23,7 +23,7 @@ export async function captureSpan(run: OutgoingRun, span: TimeSpan, lang: Lang, 
   const scenes = await run.scenes(span);
   if ("script" in scenes) return clipOf(scenes.script, scenes.replay, scenes.chapter);
   await loadLang(lang);
-  return labelled(plainClip(await titleOf(run, lang), scenes.replay, span, seconds), run.info.view.labels);
+  return labelled(uncaptionedClip(await titleOf(run, lang), scenes.replay, span, seconds), run.info.view.labels);
 }
 
 /** @param shown the live picture's headline, which is used if it is of this moment and cannot quote a secret */

@@ -15,7 +15,7 @@ import { bundleOfRun, openOwnStory, type StorySource } from "../../playback/own-
 import type { Compute, StoryBundle } from "../../playback/playback.ts";
 import type { LinkResult } from "../../shared/link/link.ts";
 import { replayOf as storedReplayOf } from "../../../scripts/test/replays.ts";
-import { type Clip, clipOf, framesOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
+import { type Clip, clipOf, framesOf, imageAt, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
 import { NARROW } from "./draw/frame.ts";
 import { runTitle } from "../../views/run-title.ts";
 
@@ -50,7 +50,7 @@ async function sandboxImage(name: string): Promise<string> {
   await loadLang("en");
   const title = await runTitle(run.spec, undefined, "en");
   return imageAt(
-    plainClip(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, STILL_SECONDS),
+    uncaptionedClip(title, replayOf(ALL_SYSTEMS, run, { ...span, origin }), span, STILL_SECONDS),
     span.to,
     LIGHT,
   );

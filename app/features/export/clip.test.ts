@@ -7,7 +7,7 @@ import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { MEMBER_RESTART } from "../../../engine/story/scripts/etcd/member-restart.ts";
 import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";
 import { loadLang } from "../../i18n/language.ts";
-import { type Clip, clipOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
+import { type Clip, clipOf, imageAt, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
 import { NARROW, WIDE } from "./draw/frame.ts";
 import { drawMoment, drawPosters, posterPaths, type PosterSubject } from "./posters.ts";
 
@@ -34,7 +34,8 @@ beforeAll(async () => {
   await loadLang("en");
 });
 
-const stillOf = (replay: Replay): Clip => plainClip(["T", "T"], replay, { from: 0, to: replay.endsAt }, STILL_SECONDS);
+const stillOf = (replay: Replay): Clip =>
+  uncaptionedClip(["T", "T"], replay, { from: 0, to: replay.endsAt }, STILL_SECONDS);
 const membersClip = (): Clip => clipOf(script, put, layOut(script, 0, put));
 
 /** The image's texts in the order of drawing, each between two bars. */
@@ -55,7 +56,7 @@ function withScene(replay: Replay, fields: Partial<ShownScene>): Clip {
 
 describe("a clip without scenes", () => {
   const paceOf = (replay: Replay, from: number, to: number) =>
-    plainClip(["", ""], replay, { from: inMicros(from), to: inMicros(to) }, 10).timeScale;
+    uncaptionedClip(["", ""], replay, { from: inMicros(from), to: inMicros(to) }, 10).timeScale;
   const secondsOf = (segments: Clip["timeScale"]) => segments.reduce((sum, { lasts }) => sum + lasts, 0);
 
   it("gives most of its seconds to the writes that travel", () => {

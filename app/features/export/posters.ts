@@ -5,7 +5,7 @@ import type { Chapter } from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { posterPath } from "../../shared/url/opening.ts";
 import { caseImage } from "./case.ts";
-import { clipOf, imageAt, plainClip, STILL_SECONDS } from "./clip.ts";
+import { clipOf, imageAt, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
 import { type FrameText, type ImageFrame, NARROW, WIDE } from "./draw/frame.ts";
 import type { Appearance } from "./draw/style.ts";
 import { withSharedStyles } from "./shared-styles.ts";
@@ -49,7 +49,7 @@ export function drawMoment(
     if (subject.opening === undefined) return caseImage(subject, text, appearance, frame);
     const { replay, at } = subject.opening;
     return imageAt(
-      plainClip([text.title, text.title], replay, { from: 0, to: at }, STILL_SECONDS),
+      uncaptionedClip([text.title, text.title], replay, { from: 0, to: at }, STILL_SECONDS),
       at,
       appearance,
       frame,

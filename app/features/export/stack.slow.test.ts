@@ -16,7 +16,7 @@ import { cardContents } from "../../views/picture/scene/card-content.ts";
 import { fencingMatters } from "../../views/picture/scene/resource.ts";
 import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/picture/testing.ts";
 import { drawnSystemOf } from "../../views/picture/by-system.ts";
-import { framesOf, imageAt, lacksHops, plainClip, STILL_SECONDS } from "./clip.ts";
+import { framesOf, imageAt, lacksHops, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
 import { type ImageFrame, NARROW } from "./draw/frame.ts";
 import type { Appearance } from "./draw/style.ts";
 
@@ -42,7 +42,7 @@ const partOf = (svg: string, kind: string, name: string) =>
 function clipOf({ spec, run, view, origin }: ScriptedRun, hasStack = true, seconds = STILL_SECONDS, from: Micros = 0) {
   const span = { from, to: view.at - origin };
   const replay = replayOf(ALL_SYSTEMS, { spec, commands: run.commands }, { ...span, origin, hasStack, hasViews: true });
-  return { clip: plainClip(["Run", "运行"], replay, span, seconds), span };
+  return { clip: uncaptionedClip(["Run", "运行"], replay, span, seconds), span };
 }
 
 function storyOf({ spec, run, view, origin }: ScriptedRun) {

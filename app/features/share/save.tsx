@@ -12,7 +12,7 @@ import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { shownHeads } from "../../views/picture/shown-head.ts";
 import { animationOf, type AnimationRequest } from "../export/animation.ts";
 import { captureStill } from "../export/capture.ts";
-import { PLAIN_SECONDS } from "../export/clip.ts";
+import { UNCAPTIONED_SECONDS } from "../export/clip.ts";
 import { loadFont } from "../export/image.ts";
 import { SECONDS_MAX, secondsOf, timedChapter } from "../export/pacing.ts";
 import { snapshotOf } from "../export/snapshot.ts";
@@ -130,7 +130,7 @@ function AnimationRow({ info, strings, gifRequests, onSave }: AnimationRowProps)
   const chosen = typedSpan(Number(typed.from), Number(typed.to), info.span);
   const span = chosen ?? info.span;
   const timed = info.narration && timedChapter(info.narration.script, info.narration.chapter);
-  const usual = Math.max(1, Math.ceil(timed ? secondsOf(timed, span) : PLAIN_SECONDS));
+  const usual = Math.max(1, Math.ceil(timed ? secondsOf(timed, span) : UNCAPTIONED_SECONDS));
   const seconds = Number(typed.lasts || usual);
   const fits = chosen !== null && seconds > 0 && seconds <= SECONDS_MAX;
   const [wasRefused, setRefused] = useState(false);

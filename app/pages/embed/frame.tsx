@@ -66,7 +66,17 @@ interface CardProps {
 }
 
 export function Card(props: CardProps) {
-  const { isStory, isControl, isAuthored, hasCode, isSelfHosted, hasOwnTitle, isLow, isTitleHidden, children } = props;
+  const {
+    isStory,
+    isControl: isSlider,
+    isAuthored,
+    hasCode,
+    isSelfHosted,
+    hasOwnTitle,
+    isLow,
+    isTitleHidden,
+    children,
+  } = props;
   const [{ authorsTitle }, { authorsCode }] = [useEmbedStrings(), useStoryStrings()];
   const { credit } = useTalkStrings();
   const byline = isSelfHosted ? credit : isAuthored && authorsTitle;
@@ -75,7 +85,7 @@ export function Card(props: CardProps) {
   return (
     <main
       className={classes(isStory ? page["page"] : undefined, css["card"])}
-      data-act={isControl ? "slide" : started ? act : "poster"}
+      data-act={isSlider ? "slide" : started ? act : "poster"}
       data-low={isLow ? "" : undefined}
     >
       <hgroup className={useShows("title") && !hasOwnTitle ? css["title"] : "sr-only"}>

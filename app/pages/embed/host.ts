@@ -3,7 +3,7 @@ import { present } from "../../../engine/index.ts";
 import { currentLang, onLangChange } from "../../i18n/store.ts";
 import type { OutgoingRun } from "../../playback/outgoing.ts";
 import type { Playback } from "../../playback/playback.ts";
-import { isControl } from "../../playback/replay/controls.ts";
+import { isSlider } from "../../playback/replay/controls.ts";
 import type { Request } from "../../sdk/protocol.ts";
 import { resolvedTheme } from "../../shared/ui/theme.ts";
 import { shownHeads } from "../../views/picture/shown-head.ts";
@@ -115,7 +115,7 @@ async function outgoing(show: EmbedContent): Promise<OutgoingRun> {
 }
 
 async function setValue(playback: Playback, value: number): Promise<void> {
-  if (!isControl(playback)) throw new RequestError({ rule: "invalid", field: "value", problem: "no slider" });
+  if (!isSlider(playback)) throw new RequestError({ rule: "invalid", field: "value", problem: "no slider" });
   const allowed = playback.control.values.map((one) => one.value);
   if (!allowed.includes(value))
     throw new RequestError({ rule: "invalid", field: "value", problem: "no such value", allowed });

@@ -1,8 +1,8 @@
 /** Loads the story or run that an embed's options name, and starts it according to `start`. */
 import { currentLang } from "../../i18n/store.ts";
-import { isControl } from "../../playback/replay/controls.ts";
+import { isSlider } from "../../playback/replay/controls.ts";
 import { hasChallenge } from "../../shared/link/body-kind.ts";
-import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
+import { SLIDER_NAMES, loadSliderBundle } from "../load-slider.ts";
 import { loadStoryBundle, STORY_IDS } from "../load-story.ts";
 import { prefersStill } from "../../shared/ui/use-media.ts";
 import { applyAppearance } from "./appearance.ts";
@@ -29,10 +29,10 @@ import { StoryContent } from "./story/content.tsx";
 /** Invalid options are reported and ignored. An author's story that cannot be played throws `NotOpenedError`. */
 export async function openEmbed(options: EmbedOptions, invalidOptions: readonly InvalidOption[]): Promise<void> {
   const { control, value, ...others } = options;
-  if (control !== undefined && !CONTROL_NAMES.includes(control))
+  if (control !== undefined && !SLIDER_NAMES.includes(control))
     return await openEmbed({ story: STORY_IDS[0] ?? "", ...others }, [
       ...invalidOptions,
-      invalidOption("control", control, CONTROL_NAMES),
+      invalidOption("control", control, SLIDER_NAMES),
     ]);
   const show = await contentFor(options);
   if (show === null)
@@ -47,8 +47,8 @@ export async function openEmbed(options: EmbedOptions, invalidOptions: readonly 
     show.close();
     return await openEmbed(rest, [...invalidOptions, invalidOption(name, mark, marks)]);
   }
-  const values = isControl(show.playback) ? show.playback.control.values.map((one) => one.value) : [];
-  if (value !== undefined && isControl(show.playback) && values.includes(value))
+  const values = isSlider(show.playback) ? show.playback.control.values.map((one) => one.value) : [];
+  if (value !== undefined && isSlider(show.playback) && values.includes(value))
     await show.playback.choose(values.indexOf(value));
   const isBad = value !== undefined && !values.includes(value);
   mountContent(show, options, isBad ? [...invalidOptions, invalidOption("value", value, values)] : invalidOptions);
@@ -73,8 +73,8 @@ export async function openOther({
       field: "story",
       problem: "one of story, control, challenge, s and file",
     });
-  if (control !== undefined && !CONTROL_NAMES.includes(control))
-    throw new RequestError({ rule: "unknown-control", allowed: CONTROL_NAMES });
+  if (control !== undefined && !SLIDER_NAMES.includes(control))
+    throw new RequestError({ rule: "unknown-control", allowed: SLIDER_NAMES });
   const link = s?.includes("s=") ? s : `#s=${s}`;
   const kept = Object.entries(useFrame.getState().options).filter(([name]) =>
     ["lang", "theme", "size", "show", "act", "keys"].includes(name),
@@ -95,7 +95,7 @@ export async function openOther({
 async function contentFor(options: EmbedOptions): Promise<EmbedContent | null> {
   const { story, file, link, src } = options;
   if (await isChallenge(options)) return await (await import("./challenge.tsx")).challengeContent(options);
-  const slider = options.control === undefined ? null : await loadControlBundle(options.control);
+  const slider = options.control === undefined ? null : await loadSliderBundle(options.control);
   if (slider !== null) return new StoryContent({ bundle: slider, page: null }, options);
   const source = file ?? link;
   if (source !== undefined && (isOwnStory(options) || wantsScenes(options))) {
@@ -135,7 +135,7 @@ function mountContent(show: EmbedContent, options: EmbedOptions, invalidOptions:
 
 async function start(show: EmbedContent, options: EmbedOptions): Promise<void> {
   const hasScenes = show instanceof StoryContent;
-  const when = startOf(options, hasScenes, isControl(show.playback));
+  const when = startOf(options, hasScenes, isSlider(show.playback));
   /** Where the run stood after it was drawn out of view. */
   let drawnAt: number | undefined;
   const isUntouched = (): boolean =>

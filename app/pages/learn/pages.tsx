@@ -76,7 +76,7 @@ export function learnFiles(input: LearnInput, site: SiteInput): SiteFile[] {
       }),
     ],
     ...assetFiles(site.linkedScript, ASSETS),
-    ...[...doorPages(lessons), endCardPage(lessons)].map((page) => plainPageOf(site, page)),
+    ...[...doorPages(lessons), endCardPage(lessons)].map((page) => staticPageOf(site, page)),
     ...QUESTIONS.flatMap((question) => [ENGLISH, CHINESE].map((strings) => questionPageOf(site, question, strings))),
     ...homeOf(site),
   ];
@@ -103,13 +103,13 @@ export async function catalogueFiles(
   ];
   return [
     indexFile("cases", renderToStaticMarkup(rows)),
-    ...[...comparePages(outcomes), casesPage(cases)].map((page) => plainPageOf(site, page)),
+    ...[...comparePages(outcomes), casesPage(cases)].map((page) => staticPageOf(site, page)),
     ...storyFiles(cases, site),
     await posterSubjectsFile(outcomes),
   ];
 }
 
-function plainPageOf(site: SiteInput, { path, root, title, description, main }: Page): SiteFile {
+function staticPageOf(site: SiteInput, { path, root, title, description, main }: Page): SiteFile {
   return [
     `${path}index.html`,
     staticPage(site, ASSETS, {

@@ -23,7 +23,7 @@ export function editParameter(): string | null {
 }
 
 /** The sandbox that the URL names, unless it also describes a run. */
-export function plainSandbox(): Slot | undefined {
+export function sandboxNamedAlone(): Slot | undefined {
   const query = parseParams(location.search);
   if (location.hash !== "" || RUN_PARAMETERS.some((name) => query.has(name))) return undefined;
   if (query.has("stack") && query.has("debug")) return undefined;

@@ -14,7 +14,7 @@ import type { HistoryEntry } from "../../shared/url/history.ts";
 import { useEditorState } from "./editor-state.ts";
 import type { Opening } from "../../playback/live/opening.ts";
 import { forgetRuns, KEPT_MAX, loadRun, type Place, rememberRun, storeRun } from "./saved-runs.ts";
-import { editParameter, plainSandbox, urlOf, withStack } from "./session-urls.ts";
+import { editParameter, sandboxNamedAlone, urlOf, withStack } from "./session-urls.ts";
 import { switchRules } from "./switch-rules.ts";
 
 const SITE = "https://a.example/";
@@ -134,7 +134,7 @@ describe("a sandbox's URL", () => {
     ["?sandbox=other", undefined],
   ])("%s continues the last run of %s", (url, slot) => {
     visit(url);
-    expect(plainSandbox()).toBe(slot);
+    expect(sandboxNamedAlone()).toBe(slot);
   });
 
   it.each([
@@ -151,7 +151,7 @@ describe("a sandbox's URL", () => {
     "#s=1.x",
   ])("names a run of its own with %s", (ending) => {
     visit(`?sandbox=locks${ending}`);
-    expect(plainSandbox()).toBeUndefined();
+    expect(sandboxNamedAlone()).toBeUndefined();
   });
 
   it.each([

@@ -4,7 +4,7 @@ import { present } from "../../../engine/index.ts";
 import { defineMessages, topicAndTitle } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { computeOnWorker } from "../../playback/engine/loader.ts";
-import { type ControlPlayback, isControl } from "../../playback/replay/controls.ts";
+import { type SliderPlayback, isSlider } from "../../playback/replay/controls.ts";
 import { createPresentation } from "../../playback/replay/create-presentation.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { classes } from "../../shared/ui/css.ts";
@@ -13,13 +13,13 @@ import { usePageTitle } from "../../shared/ui/use-page-title.ts";
 import { queryParam, setQuery } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { renderRoot } from "../../views/boundary/error-boundary.tsx";
-import { ControlSlider, Experiment } from "../../views/slider/index.ts";
+import { SliderInput, Experiment } from "../../views/slider/index.ts";
 import { Header } from "../../views/header/header.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { Transport } from "../../views/story/controls/transport.tsx";
 import page from "../../views/story/page.module.css";
 import { Stage } from "../../views/story/stage/stage.tsx";
-import { CONTROL_NAMES, loadControlBundle } from "../load-control.ts";
+import { SLIDER_NAMES, loadSliderBundle } from "../load-slider.ts";
 import { PlaybackProvider } from "../playback-provider.tsx";
 import { StoryHeader } from "../story/header.tsx";
 import { RunLanes } from "../talk/run-lanes.tsx";
@@ -39,25 +39,25 @@ const MESSAGES = defineMessages({
 });
 const SHOWN_LENGTH = 40;
 
-export async function startControl(root: HTMLElement, name: string): Promise<void> {
+export async function startSlider(root: HTMLElement, name: string): Promise<void> {
   currentTheme();
   document.documentElement.dataset["view"] = "story";
-  const bundle = await loadControlBundle(name);
+  const bundle = await loadSliderBundle(name);
   const player = bundle && createPresentation(bundle, computeOnWorker);
-  if (player === null || !isControl(player)) return void renderRoot(root, <UnknownControl name={name} />);
+  if (player === null || !isSlider(player)) return void renderRoot(root, <UnknownSlider name={name} />);
   const given = queryParam("value");
   const index = player.control.values.findIndex(({ value }) => String(value) === given);
   if (index >= 0) await player.choose(index);
   renderRoot(
     root,
     <PlaybackProvider playback={player}>
-      <ControlPage player={player} badValue={index < 0 ? given : null} />
+      <SliderPage player={player} badValue={index < 0 ? given : null} />
     </PlaybackProvider>,
   );
   requestAnimationFrame(() => setTimeout(() => player.warmUp()));
 }
 
-function ControlPage({ player, badValue }: { readonly player: ControlPlayback; readonly badValue: string | null }) {
+function SliderPage({ player, badValue }: { readonly player: SliderPlayback; readonly badValue: string | null }) {
   const [strings, messages] = [useStoryStrings(), useMessages(MESSAGES)];
   const [{ topic, title }, { values, story, downtimes }] = [player.story.script, player.control];
   const { value } = present(values[useReplayState(({ chapter }) => chapter.first)], "a value");
@@ -94,7 +94,7 @@ function ControlPage({ player, badValue }: { readonly player: ControlPlayback; r
             <RunLanes />
           </div>
         )}
-        <ControlSlider player={player} />
+        <SliderInput player={player} />
         <div className={css["actions"]}>
           <Transport />
           <a href={siteUrl(`?story=${story}`)}>{messages.back}</a>
@@ -104,14 +104,14 @@ function ControlPage({ player, badValue }: { readonly player: ControlPlayback; r
   );
 }
 
-function UnknownControl({ name }: { readonly name: string }) {
+function UnknownSlider({ name }: { readonly name: string }) {
   return (
     <div className={page["page"]}>
       <Header />
       <main className={css["main"]}>
         <h1 role="alert">{useMessages(MESSAGES).unknown(name.slice(0, SHOWN_LENGTH))}</h1>
         <p className={css["actions"]}>
-          {CONTROL_NAMES.map((one) => (
+          {SLIDER_NAMES.map((one) => (
             <a key={one} href={siteUrl(`?control=${one}`)}>
               {one}
             </a>

@@ -1,12 +1,12 @@
 /** The story picker, shown when a talk's URL names no valid story. */
 import { TOPICS } from "virtual:stories/topics";
 import { useState } from "react";
-import { controlStoryId } from "../../../engine/api/replay.ts";
+import { sliderStoryId } from "../../../engine/api/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
-import { CONTROL_NAMES } from "../load-control.ts";
+import { SLIDER_NAMES } from "../load-slider.ts";
 import { KeyList } from "./speaker.tsx";
 import { useTalkStrings } from "./messages.ts";
 import type { NoTalk } from "./stories.ts";
@@ -24,7 +24,7 @@ export function Chooser({ reason }: { readonly reason: NoTalk }) {
     <main className={css["chooser"]}>
       <h1>{talkStrings.choose}</h1>
       {problem === "" ? null : <p role="alert">{problem}</p>}
-      {unknown.includes(controlStoryId("")) ? <p>{`${strings.slider} ${CONTROL_NAMES.join(", ")}`}</p> : null}
+      {unknown.includes(sliderStoryId("")) ? <p>{`${strings.slider} ${SLIDER_NAMES.join(", ")}`}</p> : null}
       <p>{talkStrings.chooseHow}</p>
       <div>
         {TOPICS.map(({ id, topic, title }) => (

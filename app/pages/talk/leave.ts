@@ -1,6 +1,6 @@
 /** Where Escape and the exit button lead from a talk on the site, or in `talk.html`. */
 import { currentLang } from "../../i18n/store.ts";
-import { isControl, type PresentationPlayback } from "../../playback/replay/controls.ts";
+import { isSlider, type PresentationPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { navigate } from "../navigate.ts";
@@ -26,7 +26,7 @@ function toPage(presentation: PresentationPlayback): void {
 }
 
 function pathOf(presentation: PresentationPlayback): string {
-  if (isControl(presentation)) return `?control=${presentation.control.name}`;
+  if (isSlider(presentation)) return `?control=${presentation.control.name}`;
   const { own, caseId } = presentation.info().bundle ?? {};
   if (caseId !== undefined) return `?story=${caseId}`;
   const scene = `scene=${sceneIndex(presentation.state) + 1}`;

@@ -16,15 +16,15 @@ export async function connectSystems(
 ): Promise<Engine> {
   const plain = await connectProgram("systems", program, fallback);
   const calls = plain.coordinator as unknown as Calls;
-  const plainRuns = new Set<unknown>();
+  const runsWithoutProgram = new Set<unknown>();
   let guest: GuestEngine | undefined;
   let isDisposed = false;
 
   async function call(name: string, args: unknown[]): Promise<unknown> {
     try {
-      if (guest?.isReady && !plainRuns.has(args[0])) return await guest.call(name, args);
+      if (guest?.isReady && !runsWithoutProgram.has(args[0])) return await guest.call(name, args);
       const result = await calls[name]?.(...args);
-      if (name === "open") plainRuns.add(args[0]);
+      if (name === "open") runsWithoutProgram.add(args[0]);
       return result;
     } catch (error) {
       const libraries = missingLibrariesIn(error);

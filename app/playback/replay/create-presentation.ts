@@ -1,6 +1,6 @@
 import type { Compute, StoryBundle } from "../playback.ts";
 import type { PresentationOptions, PresentationPlayback } from "./controls.ts";
-import { ControlPlayer } from "./control-player.ts";
+import { SliderPlayer } from "./slider-player.ts";
 import { defaultOptions, withClock } from "./create.ts";
 import { Presentation } from "./presentation.ts";
 
@@ -9,6 +9,6 @@ export function createPresentation(
   compute: Compute,
   options: Partial<PresentationOptions> = {},
 ): PresentationPlayback {
-  const Player = bundle.story.script.control ? ControlPlayer : Presentation;
+  const Player = bundle.story.script.control ? SliderPlayer : Presentation;
   return withClock(new Player(bundle, compute, { ...defaultOptions(), ...options }));
 }

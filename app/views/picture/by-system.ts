@@ -10,7 +10,7 @@ import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
 import { etcdStack } from "./systems/etcd/stack.ts";
 import { etcdLockScenes } from "./layouts/folded/etcd-scenes.ts";
 import { terminalScenes } from "./layouts/lesson/terminal-scenes.ts";
-import { plainScenes } from "./layouts/tour/scenes.ts";
+import { tourScenes } from "./layouts/tour/scenes.ts";
 import { redisScenes } from "./layouts/redis-scenes.ts";
 import { redisStack } from "./systems/redis/stack.ts";
 import { registerScenes } from "./layouts/ring/scenes.ts";
@@ -36,7 +36,7 @@ const SYSTEMS: Readonly<Record<PicturedSystem, DrawnSystem>> = {
 export const drawnSystemOf = (view: Mirror): DrawnSystem => SYSTEMS[present(picturedIn(view), "a run with a picture")];
 
 export const replayedScene: SceneMaker = (moment, ...rest) => {
-  if (moment.scene?.hides?.includes("details")) return plainScenes(moment, ...rest);
+  if (moment.scene?.hides?.includes("details")) return tourScenes(moment, ...rest);
   const view = viewAt(moment.replay, moment.at);
   return (view.lab === null && view.etcd !== null ? terminalScenes : drawnSystemOf(view).scenes)(moment, ...rest);
 };

@@ -13,8 +13,8 @@ import {
 } from "../../../engine/api/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useSize } from "../../shared/ui/use-size.ts";
-import css from "./control.module.css";
-import { CONTROL_MESSAGES } from "./messages.ts";
+import css from "./slider.module.css";
+import { SLIDER_MESSAGES } from "./messages.ts";
 
 interface Trial {
   readonly rule: TimerRule;
@@ -39,7 +39,7 @@ const DOT_EVERY = 10;
 export const formatMs = (ms: number): string => ms.toLocaleString("en");
 
 export function DowntimeChart({ downtimes, selected, selectedText, onSelect }: Props) {
-  const messages = useMessages(CONTROL_MESSAGES);
+  const messages = useMessages(SLIDER_MESSAGES);
   const [measure, size] = useSize();
   const { width = 0, height = 0 } = size ?? {};
   // d3's scales would add 10 kB to every embedded slider.

@@ -10,19 +10,19 @@ import {
   serversAt,
 } from "../../../engine/api/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
-import type { ControlPlayback } from "../../playback/replay/controls.ts";
+import type { SliderPlayback } from "../../playback/replay/controls.ts";
 import { useReplayFrame, useReplayState } from "../../playback/replay/use.ts";
 import { Stage } from "../story/stage/stage.tsx";
 import { DowntimeChart, formatMs } from "./chart.tsx";
-import css from "./control.module.css";
-import { CONTROL_MESSAGES } from "./messages.ts";
+import css from "./slider.module.css";
+import { SLIDER_MESSAGES } from "./messages.ts";
 
 const inMs = (from: number, to: number): string => `${from / 1_000}–${to / 1_000}`;
 const LATENCY_MS = inMs(FAILOVER_LATENCY.latencyMin, FAILOVER_LATENCY.latencyMax);
 const FSYNC_MS = inMs(FAILOVER_FSYNC.fsyncMin, FAILOVER_FSYNC.fsyncMax);
 
-export function Experiment({ player }: { readonly player: ControlPlayback }) {
-  const messages = useMessages(CONTROL_MESSAGES);
+export function Experiment({ player }: { readonly player: SliderPlayback }) {
+  const messages = useMessages(SLIDER_MESSAGES);
   const { first } = useReplayState(({ chapter }) => chapter);
   const downtimes = useStore(player.slider, (slider) => slider.downtimes[first] ?? NO_DOWNTIMES);
   const rule = player.plot.spec.config.timerRule ?? "etcd";
@@ -56,7 +56,7 @@ export function Experiment({ player }: { readonly player: ControlPlayback }) {
 }
 
 function Term() {
-  const messages = useMessages(CONTROL_MESSAGES);
+  const messages = useMessages(SLIDER_MESSAGES);
   const { replay, at } = useReplayFrame();
   const [servers, leader] = [serversAt(replay, at), activeLeader(replay, at)];
   const term = Math.max(...servers.map((server) => server.term));

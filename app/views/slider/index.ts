@@ -1,3 +1,3 @@
 /** The views of a slider. `lazy.ts` loads them, because most embeds have none. */
 export { Experiment } from "./experiment.tsx";
-export { ControlSlider } from "./slider.tsx";
+export { SliderInput } from "./slider.tsx";

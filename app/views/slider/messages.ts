@@ -1,6 +1,6 @@
 import { defineMessages } from "../../i18n/messages.ts";
 
-export const CONTROL_MESSAGES = defineMessages({
+export const SLIDER_MESSAGES = defineMessages({
   en: {
     share: (trials: number) => `Share of ${trials} crashes with a new leader by this time`,
     axis: "Time without a leader (ms, log scale)",

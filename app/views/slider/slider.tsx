@@ -2,26 +2,26 @@
 import { useId } from "react";
 import { useStore } from "zustand";
 import { present, SECOND } from "../../../engine/index.ts";
-import type { ControlValue, ScriptedStory } from "../../../engine/api/replay.ts";
+import type { SliderValue, ScriptedStory } from "../../../engine/api/replay.ts";
 import { useMessages } from "../../i18n/store.ts";
-import type { ControlPlayback } from "../../playback/replay/controls.ts";
+import type { SliderPlayback } from "../../playback/replay/controls.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import "../../shared/ui/css.ts";
 import { useStoryStrings } from "../stage/words/messages.ts";
-import css from "./control.module.css";
-import { CONTROL_MESSAGES } from "./messages.ts";
+import css from "./slider.module.css";
+import { SLIDER_MESSAGES } from "./messages.ts";
 
-const SIGNS: Readonly<Record<ControlValue["tone"], string>> = { good: "✓", warn: "!", bad: "✕" };
+const SIGNS: Readonly<Record<SliderValue["tone"], string>> = { good: "✓", warn: "!", bad: "✕" };
 /** A slider with at most this many values labels all of them. */
 const TICKS_MAX = 10;
 
 interface Props {
-  readonly player: ControlPlayback;
+  readonly player: SliderPlayback;
   readonly disabled?: boolean;
 }
 
-export function ControlSlider({ player, disabled = false }: Props) {
-  const [{ of }, { colon }, id] = [useStoryStrings(), useMessages(CONTROL_MESSAGES), useId()];
+export function SliderInput({ player, disabled = false }: Props) {
+  const [{ of }, { colon }, id] = [useStoryStrings(), useMessages(SLIDER_MESSAGES), useId()];
   const { values, extent } = player.control;
   const { first, from, to } = useReplayState(({ chapter }) => chapter);
   const index = useStore(player.slider, ({ wanted }) => wanted) ?? first;
@@ -88,7 +88,7 @@ export function ControlSlider({ player, disabled = false }: Props) {
 }
 
 /** The stretches of the track that have one outcome. */
-function zonesOf({ script: { scenes } }: ScriptedStory, values: readonly ControlValue[]) {
+function zonesOf({ script: { scenes } }: ScriptedStory, values: readonly SliderValue[]) {
   const starts = [...values.keys()].filter((i) => values[i]?.outcome !== values[i - 1]?.outcome);
   return starts.map((first, i) => ({
     first,
@@ -104,7 +104,7 @@ const withUnits = (text: string): string => text.replaceAll(/(?<=\d) (?=m?s\b)/g
 
 /** It is as tall as the longest sentence, so that nothing moves with the slider. */
 function Sentence({ player }: Pick<Props, "player">) {
-  const [strings, { colon }] = [useStoryStrings(), useMessages(CONTROL_MESSAGES)];
+  const [strings, { colon }] = [useStoryStrings(), useMessages(SLIDER_MESSAGES)];
   const { of } = strings;
   const scene = useReplayState(({ chapter, scene }) => chapter.scenes[scene]);
   const failed = useReplayState((state) => state.failed);

@@ -14,7 +14,7 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   members: loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers),
   outcomes: loadOnce(async () => (await import("./stage/outcomes.tsx")).Outcomes),
   etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
-  plain: loadOnce(async () => (await import("./stage/stack/story-tour.tsx")).StoryPlain),
+  tour: loadOnce(async () => (await import("./stage/stack/story-tour.tsx")).StoryTour),
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
   zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),
   register: loadOnce(async () => (await import("./stage/stack/story-register.tsx")).StoryRegister),

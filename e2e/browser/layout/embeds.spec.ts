@@ -7,7 +7,7 @@ import { SECOND } from "../../../engine/base/units.ts";
 import { actionsOf, type BreakChallenge } from "../../../engine/api/challenge.ts";
 import type { RecordedAction } from "../../../engine/api/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
-import { CONTROLS } from "../../../engine/story/sliders/index.ts";
+import { SLIDERS } from "../../../engine/story/sliders/index.ts";
 import { expect, test } from "../embed/host.ts";
 import { OUTAGE, storyLink } from "../embed/stories.ts";
 import { storedText } from "../../stored/stored.ts";
@@ -99,7 +99,7 @@ const EMBEDS: readonly Embed[] = [
   ["the whole stack of etcd", 'sandbox="etcd" stack', whileRunning],
   ...["raft", "etcd", "locks"].map((id): Embed => [`sandbox ${id}`, `sandbox="${id}"`, whileRunning]),
   ...CHALLENGE_IDS.flatMap(challengeEmbeds),
-  ...CONTROLS.map(({ name, values }): Embed => [`slider ${name}`, `control="${name}"`, atBothEnds(values)]),
+  ...SLIDERS.map(({ name, values }): Embed => [`slider ${name}`, `control="${name}"`, atBothEnds(values)]),
   ...NARRATED_STORIES.map(({ id }): Embed => [`story ${id}`, `story="${id}"`, eachScene]),
 ];
 

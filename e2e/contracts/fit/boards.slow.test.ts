@@ -9,8 +9,8 @@ import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import { highlightBox } from "../../../app/views/picture/replayed-scene.ts";
 import { replayedScene } from "../../../app/views/picture/by-system.ts";
 import { highlightsOf } from "../../../engine/api/narration.ts";
-import { CONTROLS } from "../../../engine/story/sliders/index.ts";
-import { storyOfControl } from "../../../engine/story/sliders/stories.ts";
+import { SLIDERS } from "../../../engine/story/sliders/index.ts";
+import { storyOfSlider } from "../../../engine/story/sliders/stories.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
@@ -39,9 +39,9 @@ const defectsOf = (player: ReplayPlayer) =>
     }),
   );
 
-it.each(CONTROLS.filter(({ show }) => show === "stack"))("the slider $name fits at every value", async (control) => {
-  const { player } = new Explorer(storyOfControl(control, replayOf));
-  for (const [index, value] of control.values.entries()) {
+it.each(SLIDERS.filter(({ show }) => show === "stack"))("the slider $name fits at every value", async (slider) => {
+  const { player } = new Explorer(storyOfSlider(slider, replayOf));
+  for (const [index, value] of slider.values.entries()) {
     await player.reach(index);
     expect.soft(defectsOf(player), `at ${value}`).toEqual([]);
   }

@@ -6,7 +6,7 @@ import { headlineAt } from "../../../app/features/export/headline.ts";
 import { memberModel } from "../../../app/views/stage/cluster/model.ts";
 import { isDeepStrictEqual } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { clipOf, imageAt, plainClip, STILL_SECONDS } from "../../../app/features/export/clip.ts";
+import { clipOf, imageAt, uncaptionedClip, STILL_SECONDS } from "../../../app/features/export/clip.ts";
 import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
 import type { Lang } from "../../../app/i18n/lang.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
@@ -129,7 +129,7 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
   // The stack has a contract of its own, so this is the image that the story's other scenes would get.
   const { hasStack: _hasStack, views: _views, ...unstacked } = replay;
   const drawn = { ...unstacked, account: withAccount(tampering.image).account };
-  const clip = plainClip(["", ""], drawn, { from: 0, to: end }, STILL_SECONDS);
+  const clip = uncaptionedClip(["", ""], drawn, { from: 0, to: end }, STILL_SECONDS);
   const lanes = programLanes(replay, "en");
   const isCrowd = clients.length > Math.min(LANES_MAX, CARDS_MAX);
   const engine = inPageCoordinator();

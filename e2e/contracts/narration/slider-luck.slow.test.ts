@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { MS, present } from "../../../engine/index.ts";
 import { at } from "../../../engine/labs/cases/parts.ts";
 import type { Plot } from "../../../engine/api/replay.ts";
-import type { Control } from "../../../engine/story/sliders/slider.ts";
-import { CONTROLS } from "../../../engine/story/sliders/index.ts";
+import type { Slider } from "../../../engine/story/sliders/slider.ts";
+import { SLIDERS } from "../../../engine/story/sliders/index.ts";
 import { firstAt } from "../../../engine/story/facts.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
 
@@ -23,20 +23,20 @@ function withSlowdown(plot: Plot, seed: number): Plot {
   return { ...plot, spec: { seed, config }, steps: [...plot.steps, at(from, { type: "network", quality })] };
 }
 
-function canFail(control: Control, value: number, phases: number[], seeds: number[]): boolean {
-  const fails = (run: Plot): boolean => firstAt(present(control.failure, "a failure"), replayOf(run), 0) !== null;
-  return phases.some((phase) => seeds.some((seed) => fails(withSlowdown(control.plot(value, phase), seed))));
+function canFail(slider: Slider, value: number, phases: number[], seeds: number[]): boolean {
+  const fails = (run: Plot): boolean => firstAt(present(slider.failure, "a failure"), replayOf(run), 0) !== null;
+  return phases.some((phase) => seeds.some((seed) => fails(withSlowdown(slider.plot(value, phase), seed))));
 }
 
-it.each(CONTROLS.filter(({ failure }) => failure))(
+it.each(SLIDERS.filter(({ failure }) => failure))(
   "$name: green is safe, and amber is luck",
   { timeout: 180_000 },
-  (control) => {
-    const tones = control.values.map((value) => control.outcome(replayOf(control.plot(value)), value).tone);
-    for (const [i, value] of control.values.entries()) {
+  (slider) => {
+    const tones = slider.values.map((value) => slider.outcome(replayOf(slider.plot(value)), value).tone);
+    for (const [i, value] of slider.values.entries()) {
       if (tones[i] === "bad") continue;
       const isClose = tones.slice(Math.max(0, i - 1), i + 2).some((tone) => tone !== "good");
-      const fails = isClose ? canFail(control, value, FINE_PHASES, SEEDS) : canFail(control, value, PHASES, [7]);
+      const fails = isClose ? canFail(slider, value, FINE_PHASES, SEEDS) : canFail(slider, value, PHASES, [7]);
       expect.soft(fails, `at ${value}`).toBe(tones[i] === "warn");
     }
   },

@@ -1,15 +1,15 @@
 /** Every slider's sentence is true at every value, by the independent oracle and in the player that shows it. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { ControlPlayer } from "../../../app/playback/replay/control-player.ts";
+import { SliderPlayer } from "../../../app/playback/replay/slider-player.ts";
 import type { Compute } from "../../../app/playback/playback.ts";
 import { type Coordinator, isEqual, present, type ProcessId, TIMER_RULES } from "../../../engine/index.ts";
 import { A, B } from "../../../engine/labs/cases/parts.ts";
 import { NO_DOWNTIMES, type Plot, plotOf } from "../../../engine/api/replay.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { cardOf } from "../../../engine/story/sliders/card.ts";
-import { CONTROLS } from "../../../engine/story/sliders/index.ts";
-import { storyOfControl } from "../../../engine/story/sliders/stories.ts";
+import { SLIDERS } from "../../../engine/story/sliders/index.ts";
+import { storyOfSlider } from "../../../engine/story/sliders/stories.ts";
 import { createExtendedApi } from "../../../engine/worker/extended-api.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import { problemsOf } from "./check.ts";
@@ -18,9 +18,9 @@ import { type Snapshot, snapshotsOf } from "./oracle.ts";
 const engine = createExtendedApi(ALL_SYSTEMS);
 
 function playerOf(name: string) {
-  const story = storyOfControl(
+  const story = storyOfSlider(
     present(
-      CONTROLS.find((control) => control.name === name),
+      SLIDERS.find((slider) => slider.name === name),
       name,
     ),
     replayOf,
@@ -30,11 +30,11 @@ function playerOf(name: string) {
     runs.push(plot), replayOf(plot, actions)
   );
   const compute: Compute = (task) => task({ ...engine, recordReplay } as never);
-  const player = new ControlPlayer({ story, replay: replayOf(story) }, compute, { autoplay: false });
+  const player = new SliderPlayer({ story, replay: replayOf(story) }, compute, { autoplay: false });
   return { story, player, runs };
 }
 
-it.each(CONTROLS)("$name: each value shows its own sentence, and that is true", async ({ name, values }) => {
+it.each(SLIDERS)("$name: each value shows its own sentence, and that is true", async ({ name, values }) => {
   const { player } = playerOf(name);
   for (const index of values.keys()) {
     await player.choose(index);
@@ -120,13 +120,13 @@ const GAPS = [
 for (const { name, patterns, digits, during } of GAPS)
   it(`${name}: each stated gap is the one that the oracle measures`, () => {
     expect.hasAssertions();
-    const control = present(
-      CONTROLS.find((one) => one.name === name),
+    const slider = present(
+      SLIDERS.find((one) => one.name === name),
       name,
     );
-    for (const value of control.values) {
-      const plot = control.plot(value);
-      const { text } = control.outcome(replayOf(plot), value);
+    for (const value of slider.values) {
+      const plot = slider.plot(value);
+      const { text } = slider.outcome(replayOf(plot), value);
       if (!patterns[0].test(text[0])) continue;
       const snapshots = snapshotsOf(plot, [], plot.endsAt * 1e6);
       const from = snapshots.find(during)?.at ?? NaN;
@@ -146,13 +146,13 @@ it("a drag simulates only the values at which the engine is free, and ends on th
 });
 
 it("a card on Learn shows what its slider does, and a wrongly declared tone is refused", () => {
-  for (const control of CONTROLS) {
-    const { values, initial } = playerOf(control.name).player.control;
-    expect(values, control.name).toMatchObject(cardOf(control, replayOf).values);
-    expect(cardOf(control, replayOf).label, control.name).toEqual(values[initial]!.label);
+  for (const slider of SLIDERS) {
+    const { values, initial } = playerOf(slider.name).player.control;
+    expect(values, slider.name).toMatchObject(cardOf(slider, replayOf).values);
+    expect(cardOf(slider, replayOf).label, slider.name).toEqual(values[initial]!.label);
   }
-  const wrong = { ...CONTROLS[0]!, tones: { 1: "good", 10: "warn", 17: "bad" } } as const;
-  expect(() => storyOfControl(wrong, replayOf)).toThrow('The slider pause is "bad" at 16');
+  const wrong = { ...SLIDERS[0]!, tones: { 1: "good", 10: "warn", 17: "bad" } } as const;
+  expect(() => storyOfSlider(wrong, replayOf)).toThrow('The slider pause is "bad" at 16');
 });
 
 it("a command withdraws the sentence", async () => {

@@ -6,7 +6,7 @@ import { A } from "../../labs/cases/parts.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
 import { chapterOf } from "../chapter.ts";
 import { always, never, type SceneClaim, temporalOf, violatedAt, witnessedAt } from "../claims.ts";
-import { CONTROLS } from "../sliders/index.ts";
+import { SLIDERS } from "../sliders/index.ts";
 import { any, holdsAt, not } from "../facts.ts";
 import { unrecordedIn } from "../../../e2e/fixtures/unrecorded.ts";
 import type { Replay, TimeSpan } from "../replay.ts";
@@ -22,16 +22,16 @@ const storyNamed = (story: string) =>
     NARRATED_STORIES.find(({ id }) => id === story),
     story,
   );
-const controlNamed = (control: string) =>
+const sliderNamed = (control: string) =>
   present(
-    CONTROLS.find(({ name }) => name === control),
+    SLIDERS.find(({ name }) => name === control),
     control,
   );
 
 /** An event must come before the reader stops watching. An invariant must hold up to `tailTo`, which is later. */
 function shownBy(run: Run): { replay: Replay; span: TimeSpan; tailTo: number } {
   if ("control" in run) {
-    const replay = replayOf(controlNamed(run.control).plot(run.value));
+    const replay = replayOf(sliderNamed(run.control).plot(run.value));
     return { replay, span: { from: 0, to: replay.endsAt }, tailTo: replay.endsAt };
   }
   const story = storyNamed(run.story);
@@ -43,7 +43,7 @@ function shownBy(run: Run): { replay: Replay; span: TimeSpan; tailTo: number } {
 
 /** Every value of the same slider, or every scene of the same story. */
 function variantsOf(run: Run): Run[] {
-  if ("control" in run) return controlNamed(run.control).values.map((value) => ({ ...run, value }));
+  if ("control" in run) return sliderNamed(run.control).values.map((value) => ({ ...run, value }));
   return storyNamed(run.story).script.scenes.map((_, i) => ({ ...run, scene: i + 1 }));
 }
 

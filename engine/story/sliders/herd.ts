@@ -4,9 +4,9 @@ import { processIds } from "../../sim/command.ts";
 import { all, type Fact, firstAt, wakeUpsAt } from "../facts.ts";
 import { NEVER_TWO } from "../scripts/locks/parts.ts";
 import { herdOf } from "../scripts/locks/thundering-herd.ts";
-import { type Control, range } from "./slider.ts";
+import { type Slider, range } from "./slider.ts";
 
-export const WAITERS: Control = {
+export const WAITERS: Slider = {
   name: "waiters",
   story: "thundering-herd",
   question: ["How fast does a herd grow?", "惊群的代价增长有多快？"],

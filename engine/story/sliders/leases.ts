@@ -17,7 +17,7 @@ import {
   wronglyBelieves,
   wrote,
 } from "../scripts/locks/parts.ts";
-import { type Control, LUCKY, range, timeOf } from "./slider.ts";
+import { type Slider, LUCKY, range, timeOf } from "./slider.ts";
 
 const etcdLab = (params: Partial<LockParams>, ofA: Partial<LockParams> = {}) =>
   labOf("etcd-fair", "mended", [who(0, ofA), who(0.5)], { ...LONG, ...params });
@@ -34,7 +34,7 @@ const isSafe = ({ pause, interval, ttl }: Readonly<Record<"pause" | "interval" |
 /** When A reaches its write, to the millisecond. */
 const PAUSED_AT = 1.175;
 
-export const PAUSE: Control = {
+export const PAUSE: Slider = {
   name: "pause",
   story: "pause-open-write",
   question: ["How long a pause is too long?", "停顿多久才算太久？"],
@@ -112,7 +112,7 @@ export const PAUSE: Control = {
   },
 };
 
-export const RENEWAL: Control = {
+export const RENEWAL: Slider = {
   name: "renewal",
   story: "lease",
   question: ["How often should a client renew?", "应该多久续约一次？"],
@@ -171,7 +171,7 @@ export const RENEWAL: Control = {
   },
 };
 
-export const TTL: Control = {
+export const TTL: Slider = {
   name: "ttl",
   story: "lease",
   question: ["How long should the TTL be?", "TTL 应该设多长？"],
@@ -221,7 +221,7 @@ export const TTL: Control = {
   },
 };
 
-export const WORK: Control = {
+export const WORK: Slider = {
   name: "work",
   story: "redis-lock",
   question: ["What if the work outlasts the TTL?", "如果执行业务的时间超过 TTL 呢？"],

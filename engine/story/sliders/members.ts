@@ -8,7 +8,7 @@ import { never } from "../claims.ts";
 import { all, firstAt } from "../facts.ts";
 import { confirmed, copies, down } from "../scripts/facts.ts";
 import { IN_PICTURE } from "../scripts/raft/parts.ts";
-import { type Control, type ControlOutcome, range } from "./slider.ts";
+import { type Slider, type SliderOutcome, range } from "./slider.ts";
 
 const ROUND_MS = 100;
 
@@ -16,7 +16,7 @@ const ROUND_MS = 100;
 const crashOrder = (members: number): ProcessId[] => processIds("n", members).toReversed();
 const entryAfter = (crashes: number): string => "abcdefgh".charAt(crashes);
 
-export const MEMBERS: Control = {
+export const MEMBERS: Slider = {
   name: "members",
   story: "minority",
   question: ["Why an odd number of members?", "为什么成员数是奇数？"],
@@ -57,7 +57,7 @@ export const MEMBERS: Control = {
   },
 };
 
-function toleranceOf(members: number, survived: number): Pick<ControlOutcome, "tone" | "verdict" | "text"> {
+function toleranceOf(members: number, survived: number): Pick<SliderOutcome, "tone" | "verdict" | "text"> {
   const quorum = members - survived;
   const en = `A quorum is ${quorum} of ${members}, so`;
   const zh = `多数派是 ${members} 台中的 ${quorum} 台，所以`;

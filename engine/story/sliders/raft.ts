@@ -12,9 +12,9 @@ import { DOWNTIME_MAX_MS, medianTrial, TRIALS } from "../failover-limits.ts";
 import { confirmed, copies, down, HAS_LEADER } from "../scripts/facts.ts";
 import { IN_PICTURE, RING_ALONE } from "../scripts/raft/parts.ts";
 import type { Downtime, Downtimes } from "../story.ts";
-import { type Control, type ControlOutcome, range } from "./slider.ts";
+import { type Slider, type SliderOutcome, range } from "./slider.ts";
 
-export const CRASHES: Control = {
+export const CRASHES: Slider = {
   name: "crashes",
   story: "minority",
   question: ["How many members can crash?", "最多可以宕机几台？"],
@@ -71,7 +71,7 @@ function downtimesAt(timeoutMaxMs: number): Downtimes {
   return downtimes;
 }
 
-export const ELECTION_TIMEOUT: Control = {
+export const ELECTION_TIMEOUT: Slider = {
   name: "election-timeout",
   story: "split-vote",
   question: ["Why is the election timeout random?", "选举超时为什么是随机的？"],
@@ -99,7 +99,7 @@ export const ELECTION_TIMEOUT: Control = {
   },
 };
 
-function distributionOf({ paper, etcd }: Downtimes): Pick<ControlOutcome, "tone" | "verdict" | "text"> {
+function distributionOf({ paper, etcd }: Downtimes): Pick<SliderOutcome, "tone" | "verdict" | "text"> {
   const stuck = (downtimes: readonly Downtime[]): number => downtimes.filter((one) => one === null).length;
   const slowest = (downtimes: readonly Downtime[]): string =>
     Math.max(...downtimes.filter((one) => one !== null)).toLocaleString("en");

@@ -6,7 +6,7 @@ import { never, type SceneClaim } from "../claims.ts";
 import { all, type Fact, firstAt, not, programAt } from "../facts.ts";
 import { HAS_LEADER, LEADER_STOPPED } from "../scripts/facts.ts";
 import { believes, expired, holds, labPlot, wrote } from "../scripts/locks/parts.ts";
-import { type Control, LUCKY, range, timeOf } from "./slider.ts";
+import { type Slider, LUCKY, range, timeOf } from "./slider.ts";
 
 /** As in etcd's Go client, which also gives a lease up when no renewal is answered within its TTL. */
 const RENEWALS_PER_TTL = 3;
@@ -18,7 +18,7 @@ const SAFE_TTL = FAILOVER_MAX * RENEWALS_PER_TTL;
 const SEED = 7;
 const GAVE_UP: Fact = all(wrote(A), not(believes(A)));
 
-export const SHORTEST_LEASE: Control = {
+export const SHORTEST_LEASE: Slider = {
   name: "shortest-lease",
   story: "lease-and-leader",
   question: ["How short can a lease be?", "租约最短可以多短？"],

@@ -4,9 +4,9 @@ import type { Micros } from "../../base/units.ts";
 import type { SceneClaim } from "../claims.ts";
 import { type Fact, firstAt } from "../facts.ts";
 import type { Replay } from "../replay.ts";
-import type { ControlValue, Downtimes, Localized, Plot, StoryScene, StoryScript } from "../story.ts";
+import type { SliderValue, Downtimes, Localized, Plot, StoryScene, StoryScript } from "../story.ts";
 
-export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show" | "hides"> {
+export interface Slider extends Pick<StoryScript, "speed" | "staging">, Pick<StoryScene, "show" | "hides"> {
   readonly name: string;
   /** The id of the story that offers the slider. */
   readonly story: string;
@@ -16,9 +16,9 @@ export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<St
   readonly initial: number;
   /**
    * The outcome's tone from each of these values on. Learn shows the tones without running every value, and
-   * `recordControl` checks them against the runs.
+   * `recordSlider` checks them against the runs.
    */
-  readonly tones: Readonly<Record<number, ControlValue["tone"]>>;
+  readonly tones: Readonly<Record<number, SliderValue["tone"]>>;
   readonly unit: string;
   /** The story time at which the picture begins, in seconds. Default: 0. */
   readonly from?: number;
@@ -32,10 +32,10 @@ export interface Control extends Pick<StoryScript, "speed" | "staging">, Pick<St
   /** @param phase in [0, 1): where the fault falls between two renewals or retries. Default: that of the picture */
   plot(value: number, phase?: number): Plot;
   /** Reads the outcome from the run. The value may only tell a safe run from a lucky one. */
-  outcome(replay: Replay, value: number): ControlOutcome;
+  outcome(replay: Replay, value: number): SliderOutcome;
 }
 
-export interface ControlOutcome extends Pick<ControlValue, "tone"> {
+export interface SliderOutcome extends Pick<SliderValue, "tone"> {
   /** A few words, which are the same for all values with the same outcome. They label that part of the track. */
   readonly verdict: Localized;
   /** Tells apart two verdicts of one tone. Default: the tone. */
@@ -48,17 +48,17 @@ export interface ControlOutcome extends Pick<ControlValue, "tone"> {
 }
 
 /** The run went well, and would not have with other timing. */
-export const LUCKY: Pick<ControlOutcome, "tone" | "verdict"> = { tone: "warn", verdict: ["Only by luck", "全凭运气"] };
+export const LUCKY: Pick<SliderOutcome, "tone" | "verdict"> = { tone: "warn", verdict: ["Only by luck", "全凭运气"] };
 
 export const timeOf = (fact: Fact, replay: Replay, from: Micros = 0): Micros =>
   present(firstAt(fact, replay, from), `a time at which "${fact.is}" holds`);
 
-export function declaredTone({ name, values, tones }: Control, value: number): ControlValue["tone"] {
+export function declaredTone({ name, values, tones }: Slider, value: number): SliderValue["tone"] {
   const declared = values.flatMap((one) => (one <= value ? (tones[one] ?? []) : []));
   return present(declared.at(-1), `a tone for ${value} in the slider ${name}`);
 }
 
-export const tickOf = ({ unit }: Control, value: number): string => `${value} ${unit}`.trim();
+export const tickOf = ({ unit }: Slider, value: number): string => `${value} ${unit}`.trim();
 
 export const range = (first: number, last: number): number[] =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i);

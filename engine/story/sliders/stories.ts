@@ -3,20 +3,20 @@ import { present } from "../../base/assert.ts";
 import { NARRATED_STORIES } from "../catalog.ts";
 import type { ReplaySource } from "../solved.ts";
 import type { ScriptedStory } from "../story.ts";
-import type { Control } from "./slider.ts";
-import { CONTROLS } from "./index.ts";
-import { recordControl } from "./record.ts";
+import type { Slider } from "./slider.ts";
+import { SLIDERS } from "./index.ts";
+import { recordSlider } from "./record.ts";
 
-const controlsOf = (storyId: string): Control[] => CONTROLS.filter(({ story }) => story === storyId);
+const slidersOf = (storyId: string): Slider[] => SLIDERS.filter(({ story }) => story === storyId);
 
-export function withControls(story: ScriptedStory): ScriptedStory {
-  const controls = controlsOf(story.id).map(({ name, question }) => [name, question] as const);
+export function withSliders(story: ScriptedStory): ScriptedStory {
+  const controls = slidersOf(story.id).map(({ name, question }) => [name, question] as const);
   return controls.length === 0
     ? story
     : { ...story, script: { ...story.script, controls: Object.fromEntries(controls) } };
 }
 
-export function storyOfControl(control: Control, replayOf: ReplaySource): ScriptedStory {
-  const story = NARRATED_STORIES.find(({ id }) => id === control.story);
-  return recordControl(control, present(story, `story ${control.story}`), replayOf);
+export function storyOfSlider(slider: Slider, replayOf: ReplaySource): ScriptedStory {
+  const story = NARRATED_STORIES.find(({ id }) => id === slider.story);
+  return recordSlider(slider, present(story, `story ${slider.story}`), replayOf);
 }

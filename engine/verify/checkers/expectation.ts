@@ -3,14 +3,14 @@ import { type Micros, SECOND } from "../../base/units.ts";
 import type { OutcomeExpectation } from "../../labs/expectation.ts";
 import type { ProcessId } from "../../sim/command.ts";
 import type { Hold, LabView } from "../../trace/lab-view.ts";
-import { STATE, type StoryFacts } from "./story-facts.ts";
+import { STATE, type CaseFacts } from "./case-facts.ts";
 
 /** Returns null if the expectation holds, and otherwise a message with the actual value. */
 export function checkExpectation(
   expectation: OutcomeExpectation,
   view: LabView,
   warmUp: Micros,
-  facts: StoryFacts,
+  facts: CaseFacts,
 ): string | null {
   const labTime = (at: Micros | null): number | null => (at === null ? null : (at - warmUp) / SECOND);
   const isIn = (at: Micros | null, [from, to]: readonly [number, number]): boolean => {

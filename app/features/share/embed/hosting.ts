@@ -1,5 +1,5 @@
 /** Where an embed's files will live, and the command that writes them there. */
-import { controlStoryId } from "../../../../engine/api/replay.ts";
+import { sliderStoryId } from "../../../../engine/api/replay.ts";
 import { isLocal, siteUrl } from "../../../shared/url/site.ts";
 import {
   type EmbedAttributes,
@@ -104,7 +104,7 @@ export function projectPath(kind: SnippetKind, folder: string, root: string): st
 /** The id or URL by which `lockstep export` takes this embed. */
 export function sourceOf(named: EmbedAttributes, site: string): string {
   if (named.s !== undefined) return `${site}#s=${named.s}`;
-  if (named.control !== undefined) return controlStoryId(named.control);
+  if (named.control !== undefined) return sliderStoryId(named.control);
   if (named.challenge !== undefined) return named.challenge;
   if (named.story !== undefined && named.sandbox === undefined) return named.story;
   return `?${parametersOf(named)}`;

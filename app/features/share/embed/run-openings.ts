@@ -1,6 +1,6 @@
 /** The ways in which a story, a slider or a sandbox's run can be embedded. */
 import type { RunSpec } from "../../../../engine/index.ts";
-import { controlStoryId } from "../../../../engine/api/replay.ts";
+import { sliderStoryId } from "../../../../engine/api/replay.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import type { SharedLink } from "../../../playback/link.ts";
@@ -105,7 +105,7 @@ function parametersOf({ view, source, externalClients }: RunInfo, spec: RunSpec)
 /** The slider on screen with its value, or else the story's sliders. */
 function slidersOf({ bundle, narration }: RunInfo, storyTitle: string, { lang }: Language): Opening[] {
   const slider = (name: string, title: string, value?: number): Opening => ({
-    id: controlStoryId(name),
+    id: sliderStoryId(name),
     label: EMBED_MESSAGES[lang].slider(title),
     title,
     named: { control: name, ...(value !== undefined && { value: String(value) }) },

@@ -24,11 +24,11 @@ export type SnippetKind = (typeof KINDS)[number];
 export const isSlide = (kind: SnippetKind): boolean => kind === "reveal.js" || kind === "Marp" || kind === "Slidev";
 
 /** Whether the host page runs none of Lockstep's scripts, and only frames the player. */
-export const isPlainFrame = (kind: SnippetKind): boolean => kind === "iframe" || kind === URL_ONLY;
+export const needsNoScript = (kind: SnippetKind): boolean => kind === "iframe" || kind === URL_ONLY;
 
 /** The first file of the kit that a page loads. React bundles the element, and an iframe needs none. */
 export function entryFileOf(kind: SnippetKind): string {
-  if (isPlainFrame(kind) || kind === "React") return "player.html";
+  if (needsNoScript(kind) || kind === "React") return "player.html";
   return kind === "reveal.js" ? "lockstep-reveal.js" : "lockstep.js";
 }
 
@@ -248,8 +248,8 @@ export function policyFor(
   };
   if (isExported === true) allow("script-src", /^https?:/i.test(site) ? site : YOUR_SITE);
   if (entryFileOf(kind).endsWith(".js")) allow("script-src", site);
-  if (!isPlainFrame(kind)) allow("img-src", site);
+  if (!needsNoScript(kind)) allow("img-src", site);
   allow("frame-src", site);
-  if (!isPlainFrame(kind) && src !== undefined) allow("connect-src", src);
+  if (!needsNoScript(kind) && src !== undefined) allow("connect-src", src);
   return [...policy].map(([directive, sources]) => [directive, ...sources].join(" ")).join("; ");
 }

@@ -15,7 +15,7 @@ import {
   type EmbedAttributes,
   entryFileOf,
   iframeHeight,
-  isPlainFrame,
+  needsNoScript,
   isRelative,
   policyFor,
   type Setup,
@@ -42,7 +42,7 @@ export function Steps(props: Omit<Embed, "named"> & Pick<Opening, "named">) {
   // An author cannot add a file to this site, so without a kit it goes next to the author's page.
   const named = file === null ? props.named : { src: (isKit ? folder : "") + encodeURIComponent(file.name) };
   if (named === null) return null;
-  if (!isKit && file !== null && isPlainFrame(kind)) return <p role="alert">{messages.needsKit}</p>;
+  if (!isKit && file !== null && needsNoScript(kind)) return <p role="alert">{messages.needsKit}</p>;
   if (kind === URL_ONLY && !/^https?:/.test(folder)) return <p role="alert">{messages.urlOnly.needsUrl}</p>;
   const policy = policyFor(kind, { site: folder, isExported: isKit, named });
   return (

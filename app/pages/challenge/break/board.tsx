@@ -33,11 +33,11 @@ interface BoardProps extends Surroundings {
   readonly Provider?: ComponentType<ProviderProps>;
 }
 
-function PlainProvider({ playback, children }: ProviderProps) {
+function DefaultProvider({ playback, children }: ProviderProps) {
   return <PlaybackContext value={playback}>{children}</PlaybackContext>;
 }
 
-export function BreakBoard({ onward, Provider = PlainProvider, ...brief }: BoardProps) {
+export function BreakBoard({ onward, Provider = DefaultProvider, ...brief }: BoardProps) {
   const [messages, player] = [useMessages(CHALLENGE_MESSAGES), useChallenge()];
   const { challenge } = player;
   const isSolved = useChallengeValue((now) => now.isSolved);

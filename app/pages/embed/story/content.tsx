@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { localize, oneLine } from "../../../i18n/messages.ts";
 import { currentLang } from "../../../i18n/store.ts";
-import { isControl, type PresentationPlayback } from "../../../playback/replay/controls.ts";
+import { isSlider, type PresentationPlayback } from "../../../playback/replay/controls.ts";
 import { createPresentation } from "../../../playback/replay/create-presentation.ts";
 import { isFinished, isTravelling, isWaiting, sceneIndex } from "../../../playback/replay/state.ts";
 import { legTo } from "../../../playback/replay/stops.ts";
@@ -12,7 +12,7 @@ import { COMMANDS_MAX, type ContentStatus, type EmbedContent } from "../content.
 import { engine } from "../engine.ts";
 import type { EmbedOptions } from "../options.ts";
 import { pauseFor, reportAction, useFrame } from "../state.ts";
-import { ControlView } from "./control.tsx";
+import { SliderView } from "./slider.tsx";
 import { Marks } from "./marks.ts";
 import { type FullPage, StoryView, whyStopped } from "./view.tsx";
 import type { StoryBundle } from "../../../playback/playback.ts";
@@ -44,11 +44,11 @@ export class StoryContent implements EmbedContent {
     // A link asks for its story with `at=start`, and its first frame would make an empty poster.
     this.#at = bundle.own !== undefined && at === "start" ? undefined : at;
     if (until !== undefined) this.#marks.include(until);
-    if (!isControl(this.playback)) this.#marks.scrubTo("poster");
+    if (!isSlider(this.playback)) this.#marks.scrubTo("poster");
     if (speed !== undefined) this.playback.setSpeed(speed);
     stories += 1;
-    this.view = isControl(this.playback) ? (
-      <ControlView key={stories} player={this.playback} />
+    this.view = isSlider(this.playback) ? (
+      <SliderView key={stories} player={this.playback} />
     ) : (
       <StoryView key={stories} presentation={this.playback} page={page} />
     );
@@ -113,7 +113,7 @@ export class StoryContent implements EmbedContent {
 
   async begin(): Promise<void> {
     if (this.#at !== undefined) await this.showPoster();
-    else if (!isControl(this.playback)) this.playback.scrub(0);
+    else if (!isSlider(this.playback)) this.playback.scrub(0);
   }
 
   play(): void {

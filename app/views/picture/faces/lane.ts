@@ -16,7 +16,7 @@ const WASHES: Readonly<Record<MemberContent["look"], Paint | null>> = {
   "pre-vote": QUIET,
   follower: QUIET,
   learner: QUIET,
-  plain: QUIET,
+  neutral: QUIET,
   paused: QUIET,
   down: null,
 };

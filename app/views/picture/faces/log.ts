@@ -45,7 +45,7 @@ const LARGE_COUNT = { width: 80, height: 56 };
 /** The room that the heading leaves for the button of the older entries. */
 const OLDER = { side: 24, glyph: 17.6 };
 
-const COUNT_PAINTS: Readonly<Record<Tone, Paint | null>> = { plain: null, asking: "asking", danger: "danger-ink" };
+const COUNT_PAINTS: Readonly<Record<Tone, Paint | null>> = { neutral: null, asking: "asking", danger: "danger-ink" };
 
 export function logFace(scene: SceneContent, log: LogContent, lane: number): LogFace {
   const { layout, members } = scene;

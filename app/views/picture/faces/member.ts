@@ -113,7 +113,7 @@ function lookOf(look: Look, { ink, fill }: Tones, scale: number): DiscLook {
       edge: { width: 3 * scale, style: "dashed" },
       sign: "crown",
     },
-    plain: { edge: { width: 3 } },
+    neutral: { edge: { width: 3 } },
     learner: { edge: { width: 2 } },
     paused: { edge: { width: 2, style: "dashed" }, sign: "pause" },
     down: {
@@ -249,11 +249,11 @@ function noteOf(scene: SceneContent, member: MemberContent, lane: number, hasRow
   const showsRole = !hasRoleOnDisc(scene, role) && (hasRow || !isUsual);
   const choices = [
     ...(note?.wordings.map((text) => ({ text, tone: note.tone })) ?? []),
-    ...(showsRole ? [{ text: role, tone: look === "down" ? "danger" : "plain" } as const] : []),
+    ...(showsRole ? [{ text: role, tone: look === "down" ? "danger" : "neutral" } as const] : []),
   ];
   const chosen = choices.find(({ text }) => ruler.roomFor(text, { size: 13, weight: 500 }) <= room - 3);
   if (chosen === undefined) return [];
-  const paints: Record<Tone, Paint> = { plain: tonesOf(scene).ink("ink-2"), asking: "asking", danger: "danger-ink" };
+  const paints: Record<Tone, Paint> = { neutral: tonesOf(scene).ink("ink-2"), asking: "asking", danger: "danger-ink" };
   const type = ruler.shrink(chosen.text, { size, weight: 500 }, room - 12);
   return place(onLane(scene, lane, words(ruler, chosen.text, type, paints[chosen.tone])), {
     ...start,

@@ -58,7 +58,7 @@ export function storeFace(scene: SceneContent): StoreFace {
     marks: [...heading.marks, ...placeIn(remarkPiece, { ...head, x: aboutX }, "start")],
     status,
     solids: [...layout.keys.slice(0, keys.length), { ...head, x: layout.width - status.width, width: status.width }],
-    bay: store.form === "plain" ? null : bayFace(scene, bayPlace, heading.box.x + heading.box.width),
+    bay: store.form === "list" ? null : bayFace(scene, bayPlace, heading.box.x + heading.box.width),
     between: { marks: [...(count === 0 ? freePlacesOf(scene) : []), ...watchesOf(scene)] },
     keys: keys.map((key, i) =>
       keyFace(

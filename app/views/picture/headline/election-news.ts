@@ -17,7 +17,7 @@ const MESSAGES = defineMessages({
     split: (needed: number) => `A split vote: no candidate has ${needed} votes.`,
     paused: (id: string) => `The leader, ${id}, is paused.`,
     /** For a store without leases. A Kubernetes Lease is timed by its clients, whatever happens to etcd. */
-    plain: {
+    withoutLeases: {
       waiting: "No write can commit until a quorum elects a leader.",
       stuck: "Nothing commits without a majority, so no key is put or deleted.",
       restarted: "The new leader has every committed key.",
@@ -37,7 +37,7 @@ const MESSAGES = defineMessages({
     elections: "多个成员同时发起选举。",
     split: (needed) => `选票分散：没有候选者得到 ${needed} 票。`,
     paused: (id) => `领导者 ${id} 已停顿。`,
-    plain: {
+    withoutLeases: {
       waiting: "在多数派选出领导者之前，写入无法提交。",
       stuck: "没有多数派就无法提交，所以不会写入或删除任何键。",
       restarted: "新领导者拥有所有已提交的键。",
@@ -67,7 +67,7 @@ export interface ElectionNews {
 export function electionNews(view: Mirror, language: Language): ElectionNews | null {
   if (view.etcd === null || !everLed(view)) return null;
   const all = MESSAGES[language.lang];
-  const messages = view.etcd.leases.size === 0 ? { ...all, ...all.plain } : all;
+  const messages = view.etcd.leases.size === 0 ? { ...all, ...all.withoutLeases } : all;
   const { status } = headline(clusterOf(view));
   if (status.is === "leads") {
     const wins = view.candidacies.filter(({ outcome, pre }) => outcome === "won" && !pre);

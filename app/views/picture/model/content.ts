@@ -6,12 +6,12 @@ import type { GlyphName } from "../marks/glyphs.ts";
 import type { TimeSpan } from "../marks/marks.ts";
 import type { Wordings } from "../marks/text-fit.ts";
 
-export type Tone = "plain" | "asking" | "danger";
+export type Tone = "neutral" | "asking" | "danger";
 
 export interface MemberContent {
   readonly id: ProcessId;
   /** `plain` is a running server without an election timer. */
-  readonly look: MemberLook | "pre-vote" | "plain";
+  readonly look: MemberLook | "pre-vote" | "neutral";
   readonly role: string;
   /** Null where the picture shows no terms. */
   readonly term: number | null;
@@ -111,7 +111,7 @@ export interface ComparisonContent {
 }
 
 export interface StoreContent {
-  readonly form: "queue" | "single" | "plain";
+  readonly form: "queue" | "single" | "list";
   readonly keys: readonly KeyContent[];
   readonly deleted: readonly KeyContent[];
   /** The leases that have no key. */
@@ -143,7 +143,7 @@ export interface LinkState {
 }
 
 export const EMPTY_STORE: StoreContent = {
-  form: "plain",
+  form: "list",
   keys: [],
   deleted: [],
   leases: [],

@@ -8,7 +8,7 @@ import { POSTGRES_VERSION } from "./postgres-version.ts";
 import { REDISSON_REPLICA } from "./redisson-replica.ts";
 import { REDISSON_WATCHDOG } from "./redisson-watchdog.ts";
 
-export const TODAY_STORIES: readonly ScriptedStory[] = [
+export const PRODUCTION_STORIES: readonly ScriptedStory[] = [
   POSTGRES_POOL,
   POSTGRES_ROW_LOCK,
   POSTGRES_LOCK_TABLE,

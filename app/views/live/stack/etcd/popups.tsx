@@ -21,7 +21,7 @@ function linesOf(
   { view, store }: Scene,
   { lab, etcd }: RunConfig,
 ): readonly (readonly [keyof typeof LEGEND_MESSAGES.en.groups, LegendLine[]])[] {
-  const isLock = store.form !== "plain";
+  const isLock = store.form !== "list";
   const isBuiltIn = isLock && lab?.source === undefined;
   const clients: LegendLine[] = [
     ...when(isBuiltIn && protectedResource(view)?.counter !== undefined, "counter"),

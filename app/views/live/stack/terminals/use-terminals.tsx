@@ -27,7 +27,7 @@ import css from "./terminals.module.css";
 const Popups = lazyPanel(() => import("./popups.tsx"));
 
 /** "Clients", and that with "+ Terminal". */
-const HEAD_WIDTH = { plain: 64, typing: 146 };
+const HEAD_WIDTH = { still: 64, typing: 146 };
 
 interface Connected {
   readonly options: Required<Pick<TerminalOptions, "recent" | "enlarged" | "wantsVacancy" | "headWidth" | "programs">>;
@@ -72,7 +72,7 @@ export function useTerminalControls({ view, etcd }: EtcdLayers, typing: Typing, 
     if (id === etcd.console?.id) return hasHints ? FIRST_COMMAND : "";
     return etcd.terminals?.size === 1 ? `watch ${key}` : "";
   };
-  const headWidth = canType ? HEAD_WIDTH.typing : HEAD_WIDTH.plain;
+  const headWidth = canType ? HEAD_WIDTH.typing : HEAD_WIDTH.still;
   const watchOffer = (
     <>
       <p>{messages.watchOffer}</p>

@@ -21,14 +21,14 @@ export const etcdLockScenes: SceneMaker = lockScenes(etcdStack, (moment, cause, 
 function etcdDetails(lesson: Lesson): Details {
   return {
     numberOf: ({ store, language }, { order }) =>
-      store.form === "plain" ? null : { label: FOLDED_WORDS[language.lang].revision, text: String(order) },
+      store.form === "list" ? null : { label: FOLDED_WORDS[language.lang].revision, text: String(order) },
     cardNotes(scene, id) {
       const program = lesson.replay.programs.find((one) => one.id === id);
       const client = scene.view.lab?.clients.find((one) => one.id === id);
       const note = lesson.staging.detail && program && client && clientNote(lesson, scene, client, program);
       return note ? [note] : [];
     },
-    nameOf: (scene, key) => (scene.store.form === "plain" && keyNotes(lesson, scene, key).name) || null,
+    nameOf: (scene, key) => (scene.store.form === "list" && keyNotes(lesson, scene, key).name) || null,
     keyNotes(scene, key) {
       const { ending, renewal } = keyNotes(lesson, scene, key);
       return [ending, renewal].filter(applies);

@@ -44,8 +44,8 @@ export function callsFace(moment: Moment, replay: Replay, client: ClientView, bo
   const { ruler, language } = moment;
   const usual = clientFace(moment, client, box);
   const calls = client.requests.slice(-2);
-  const isPlain = calls.length < 2 && !calls.some((call) => isStale(call, replay));
-  if (isPlain || client.liveness !== "running" || box.width < CARD.listFrom) return usual;
+  const isOrdinary = calls.length < 2 && !calls.some((call) => isStale(call, replay));
+  if (isOrdinary || client.liveness !== "running" || box.width < CARD.listFrom) return usual;
   const lines = calls.map((call) => lineOf(moment, client, call, isStale(call, replay)));
   const top = box.y + (box.height - lines.length * CARD.line) / 2;
   const width = box.width - CARD.letter - CARD.padding;

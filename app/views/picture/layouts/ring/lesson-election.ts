@@ -82,7 +82,7 @@ export function electionNote(
 export function timeoutNote({ members }: Mirror, id: ProcessId, lang: Lang): MemberContent["note"] {
   const { timer, role, liveness } = members.get(id) ?? {};
   if (timer?.kind !== "election" || role !== "follower" || liveness !== "running") return null;
-  return { wordings: RING_WORDS[lang].timeout(Math.ceil((timer.firesAt - timer.setAt) / MS)), tone: "plain" };
+  return { wordings: RING_WORDS[lang].timeout(Math.ceil((timer.firesAt - timer.setAt) / MS)), tone: "neutral" };
 }
 
 /** In a partition, the leader that has a quorum says so. A member without one has its own note. */
@@ -91,5 +91,5 @@ export function quorumNote(view: Mirror, id: ProcessId, lang: Lang): MemberConte
   if (side === undefined || view.status.leader !== id) return null;
   const { voters } = confOf(view);
   const reached = voters.filter((one) => side.includes(one) && view.members.get(one)?.liveness === "running");
-  return { wordings: RING_WORDS[lang].quorum(reached.length, voters.length), tone: "plain" };
+  return { wordings: RING_WORDS[lang].quorum(reached.length, voters.length), tone: "neutral" };
 }

@@ -156,14 +156,15 @@ function inLesson(
   const { id } = member;
   const { timer, liveness } = view.members.get(id) ?? {};
   const isTimed = timer?.kind === "election" && liveness === "running";
-  const usual = member.note?.tone === "danger" || (member.note?.tone === "plain" && !layout.lines) ? member.note : null;
+  const usual =
+    member.note?.tone === "danger" || (member.note?.tone === "neutral" && !layout.lines) ? member.note : null;
   const note =
     (election && electionNote(view, election, id, lang, Boolean(staging?.labels?.[id]))) ??
     (scene?.names?.includes("timeouts") ? timeoutNote(view, id, lang) : null) ??
     usual ??
     quorumNote(view, id, lang);
   // Without a note of its own, a member on the ring would repeat the value that its row has.
-  const blank = layout.lines ? ({ wordings: [], tone: "plain" } as const) : null;
+  const blank = layout.lines ? ({ wordings: [], tone: "neutral" } as const) : null;
   // A ring has the votes at the candidate's disc.
   const hasCount = laneAt(layout, 0).tail.width > 0 && !(layout.lines && member.count?.tone === "asking");
   return {

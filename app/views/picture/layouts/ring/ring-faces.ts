@@ -21,7 +21,7 @@ const NOTE: Type = { size: 13, weight: 500 };
 const NOTE_HEIGHT = 17;
 /** From a disc's edge to the middle of its note. The term stands on the lower edge. */
 const NOTE_GAP = { above: 12, below: 19 };
-const NOTE_PAINTS: Readonly<Record<Tone, Paint>> = { plain: "ink-2", asking: "asking", danger: "danger-ink" };
+const NOTE_PAINTS: Readonly<Record<Tone, Paint>> = { neutral: "ink-2", asking: "asking", danger: "danger-ink" };
 const SIDE_PAINTS = { quorum: blend("following", "22%", "paper"), alone: blend("danger", "20%", "paper") };
 const BREAK_ROOM = 30;
 const SIDE_RIM = 9;
@@ -97,7 +97,7 @@ function noteOf(
 ): NonNullable<MemberContent["note"]> {
   if (isAlone) return { wordings: labelled(label, [PICTURE_MESSAGES[lang].noQuorum], "danger"), tone: "danger" };
   const value = look === "down" ? "" : shorten(view.members.get(id)?.value ?? "", VALUE_SHOWN);
-  return note ?? { wordings: value === "" ? [] : [REGISTER_MESSAGES[lang].applied(value), value], tone: "plain" };
+  return note ?? { wordings: value === "" ? [] : [REGISTER_MESSAGES[lang].applied(value), value], tone: "neutral" };
 }
 
 /** In a large cluster, the cut links between the sides would hide the members. Those of the member under the pointer stay. */

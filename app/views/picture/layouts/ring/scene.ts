@@ -104,7 +104,7 @@ export function asRing(content: SceneContent, layout: RegisterLayout, raft: Raft
 /** @param whole the label before it was cut short, for the accessible name */
 export function withLabel(member: MemberContent, label: string, whole = label): MemberContent {
   if (label === "") return member;
-  const { wordings = [], tone = "plain" } = member.note ?? {};
+  const { wordings = [], tone = "neutral" } = member.note ?? {};
   return { ...member, label: `${member.label}, ${whole}`, note: { wordings: labelled(label, wordings, tone), tone } };
 }
 

@@ -9,14 +9,14 @@ import { blend, type Mark, plate, VACANT_EDGE } from "../../marks/marks.ts";
 import { figure, place, placeIn, sign } from "../../marks/pieces.ts";
 import type { SceneContent } from "../../scene-content.ts";
 import type { Wordings } from "../../marks/text-fit.ts";
-import { PLAIN_WORDS } from "./messages.ts";
+import { TOUR_MESSAGES } from "./messages.ts";
 
 const NO_MARKS = { marks: [] };
 /** A card that is at least this high for its width has its two steps one under the other. */
 const UPRIGHT_FROM = 0.6;
 
-export function plainCard(scene: SceneContent, content: CardContent, box: Box, lab: LabView): CardFace {
-  const messages = PLAIN_WORDS[scene.language.lang];
+export function tourCard(scene: SceneContent, content: CardContent, box: Box, lab: LabView): CardFace {
+  const messages = TOUR_MESSAGES[scene.language.lang];
   const { id, name, hasPadlock, isIdle, card } = content;
   const read = lab.resource?.counter?.reads.findLast(({ client }) => client === id)?.value ?? undefined;
   const wrote = lab.resource?.writes.findLast(({ client }) => client === id)?.count?.value;

@@ -18,9 +18,9 @@ const CARD_ASPECT_MAX = 1.75;
 /** The parts of the height that a counter above the cards takes, and the way to it. */
 const BAND = { counter: 0.34, way: 0.11 };
 
-type PlainCounts = Pick<Counts, "clients" | "members">;
+type TourCounts = Pick<Counts, "clients" | "members">;
 
-export function plainLayout(room: Room, counts: PlainCounts, hasServers: boolean): FoldedLayout {
+export function tourLayout(room: Room, counts: TourCounts, hasServers: boolean): FoldedLayout {
   const folded = foldedLayout(room, { ...counts, hasResource: true, hasTallKeys: false });
   return hasServers ? withLogs(folded) : withoutServers(folded, room);
 }

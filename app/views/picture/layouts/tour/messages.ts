@@ -1,7 +1,7 @@
 import { defineMessages } from "../../../../i18n/messages.ts";
 
 /** A list has the wordings of one text, longest first. */
-export const PLAIN_WORDS = defineMessages({
+export const TOUR_MESSAGES = defineMessages({
   en: {
     adds: ["I am adding 1.", "Adding 1."],
     done: ["I am done.", "Done."],

@@ -4,7 +4,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import type { CellContent } from "../../model/content.ts";
 import type { Moment } from "../../scene/moment.ts";
 import type { Wordings } from "../../marks/text-fit.ts";
-import { PLAIN_WORDS } from "./messages.ts";
+import { TOUR_MESSAGES } from "./messages.ts";
 
 export interface Request {
   /** The client's letter. */
@@ -16,7 +16,7 @@ export interface LoggedRequest extends Request {
   readonly cell: CellContent;
 }
 
-export interface PlainLog {
+export interface TourLog {
   readonly id: ProcessId;
   readonly label: string;
   readonly requests: readonly LoggedRequest[];
@@ -33,9 +33,9 @@ export function requestOf(
   return { who: clientName(owner), is: action === "put" ? "locks" : isExpiry ? "expires" : "unlocks" };
 }
 
-export const requestWords = ({ is, who }: Request, lang: Lang): Wordings => PLAIN_WORDS[lang][is](who);
+export const requestWords = ({ is, who }: Request, lang: Lang): Wordings => TOUR_MESSAGES[lang][is](who);
 
-export function plainLogs({ view, model: { lanes } }: Moment): PlainLog[] {
+export function tourLogs({ view, model: { lanes } }: Moment): TourLog[] {
   return lanes.logs(1, lanes.last).map(({ id, label, cells }) => {
     const requests = cells.flatMap((cell): LoggedRequest | [] => {
       const request = requestOf(view.etcd?.entries.get(cell.id));

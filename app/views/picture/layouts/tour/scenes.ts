@@ -11,26 +11,26 @@ import { boxAt } from "../../scene/routes.ts";
 import { HIDDEN, type RaftFaces, withRaft } from "../../scene.ts";
 import { countsOf, lockContent, type SceneContent } from "../../scene-content.ts";
 import { replayedCause, type SceneMaker } from "../../replayed-scene.ts";
-import { plainCard } from "./card.ts";
+import { tourCard } from "./card.ts";
 import { counterMarks } from "./counter.ts";
-import { plainHops } from "./hops.ts";
-import { plainLayout } from "./layout.ts";
-import { PLAIN_WORDS } from "./messages.ts";
+import { tourHops } from "./hops.ts";
+import { tourLayout } from "./layout.ts";
+import { TOUR_MESSAGES } from "./messages.ts";
 import { serverFaces } from "./servers.ts";
 
-export const plainScenes: SceneMaker = (moment, room, language, ruler) => {
+export const tourScenes: SceneMaker = (moment, room, language, ruler) => {
   const hides = moment.scene?.hides ?? [];
   const hasServers = !hides.includes("servers");
   const hasLogs = hasServers && !hides.includes("logs");
   const { view, model: whole, options } = replayedCause(etcdStack, moment, language);
   const lab: LabView = present(view.lab, "lock clients");
   const resource = present(lab.resource, "a counter");
-  const layout = plainLayout(room, countsOf(view, lab, whole), hasServers);
-  const title = hasServers ? [PLAIN_WORDS[language.lang].servers] : [];
+  const layout = tourLayout(room, countsOf(view, lab, whole), hasServers);
+  const title = hasServers ? [TOUR_MESSAGES[language.lang].servers] : [];
   const model = { ...whole, lanes: { ...whole.lanes, title }, steps: [] };
   const writes = hopsOf(view).filter(({ kind }) => kind === "update");
   const others = hasLogs ? options.hops.filter(({ kind }) => kind !== "update") : [];
-  const hops = plainHops(view, [...others, ...writes], language.lang);
+  const hops = tourHops(view, [...others, ...writes], language.lang);
   const usual = lockContent({ view, model, layout, language, ruler }, lab, {
     ...options,
     hops,
@@ -52,7 +52,7 @@ export const plainScenes: SceneMaker = (moment, room, language, ruler) => {
     menus: layout.heads.clients,
     solids: [counter],
     bracket: null,
-    cards: scene.cards.map((card, i) => plainCard(scene, card, boxAt(layout.cards, i), lab)),
+    cards: scene.cards.map((card, i) => tourCard(scene, card, boxAt(layout.cards, i), lab)),
     tiles: null,
   };
   const servers = (raft: RaftFaces): RaftFaces =>

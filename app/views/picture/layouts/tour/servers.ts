@@ -11,8 +11,8 @@ import { boxAt, laneAt } from "../../scene/routes.ts";
 import type { RaftFaces } from "../../scene.ts";
 import type { SceneContent } from "../../scene-content.ts";
 import { LOG_ROWS } from "./layout.ts";
-import { PLAIN_WORDS } from "./messages.ts";
-import { type PlainLog, plainLogs, requestWords } from "./requests.ts";
+import { TOUR_MESSAGES } from "./messages.ts";
+import { type TourLog, tourLogs, requestWords } from "./requests.ts";
 
 const HOLDING: PlateLook = { fill: "keeping-wash", edge: { paint: "keeping", width: 2 } };
 const COUNTED: PlateLook = { fill: "raised", edge: CARD_EDGE };
@@ -20,7 +20,7 @@ const UNCOUNTED: PlateLook = { fill: "raised", edge: { paint: "cause", width: 2,
 const SWITCHED_OFF: PlateLook = { edge: CARD_EDGE };
 
 export function serverFaces(scene: SceneContent, raft: RaftFaces, tray: Box, hasLogs: boolean): RaftFaces {
-  const logs = plainLogs(scene);
+  const logs = tourLogs(scene);
   const ground = plate(tray, {
     radius: scene.layout.isPhone ? 16 : 22,
     fill: "sunk",
@@ -38,7 +38,7 @@ export function serverFaces(scene: SceneContent, raft: RaftFaces, tray: Box, has
 
 /** Only the leader, a candidate and a server with a fault have a role that the lesson names. */
 function serverFace(scene: SceneContent, member: MemberContent, lane: number): MemberFace {
-  const messages = PLAIN_WORDS[scene.language.lang];
+  const messages = TOUR_MESSAGES[scene.language.lang];
   const { id, look } = member;
   const isOrdinary = look === "follower" || look === "pre-vote";
   const role = isOrdinary ? [messages.server] : look === "candidate" ? messages.candidate : [member.role];
@@ -52,13 +52,13 @@ function serverFace(scene: SceneContent, member: MemberContent, lane: number): M
   };
 }
 
-function holderMarks(scene: SceneContent, { holder }: PlainLog, lane: number): Mark[] {
+function holderMarks(scene: SceneContent, { holder }: TourLog, lane: number): Mark[] {
   const { cells } = laneAt(scene.layout, lane);
   const first = boxAt(cells, 0);
   const box = { ...first, height: boxAt(cells, Infinity).y + first.height - first.y };
   if (holder === undefined || scene.members[lane]?.look === "down")
     return [plate(box, { radius: 12, edge: VACANT_EDGE })];
-  const wordings = PLAIN_WORDS[scene.language.lang].holds(holder.who);
+  const wordings = TOUR_MESSAGES[scene.language.lang].holds(holder.who);
   const text = say(scene, wordings, typeOf(0.21 * box.height, 650), "keeping-ink", box.width - 10);
   return [
     plate(box, { radius: 12, ...HOLDING }),
@@ -66,7 +66,7 @@ function holderMarks(scene: SceneContent, { holder }: PlainLog, lane: number): M
   ];
 }
 
-function logFace(scene: SceneContent, { id, label, requests, holder }: PlainLog, lane: number): LogFace {
+function logFace(scene: SceneContent, { id, label, requests, holder }: TourLog, lane: number): LogFace {
   const { lang } = scene.language;
   const rows = laneAt(scene.layout, lane).cells;
   const isDown = scene.members[lane]?.look === "down";
@@ -84,7 +84,7 @@ function logFace(scene: SceneContent, { id, label, requests, holder }: PlainLog,
       ...cell,
       outcome: null,
       ring: undefined,
-      label: cell.isSolid ? name : PLAIN_WORDS[lang].uncounted(name),
+      label: cell.isSolid ? name : TOUR_MESSAGES[lang].uncounted(name),
       box,
       marks: [
         plate(box, { radius: box.height / 4, ...look }),

@@ -20,7 +20,7 @@ export function etcdLanes(view: Mirror, etcd: EtcdView, language: Language, isFo
     if (!isFollowing || revision === undefined || member.look === "down" || member.count !== null) return member;
     return {
       ...member,
-      count: { figure: [shortRevision(revision), String(revision)], what: counted.store, tone: "plain" },
+      count: { figure: [shortRevision(revision), String(revision)], what: counted.store, tone: "neutral" },
     };
   };
   return {

@@ -43,7 +43,7 @@ export function storeContent(
     about: {
       queue: lab.goal === "lead" ? messages.electionAbout : messages.queueAbout,
       single: messages.singleAbout,
-      plain: [""],
+      list: [""],
     }[form],
     comparison: form === "single" ? recentComparison(view) : null,
     watchers: form === "single" ? watchersOf(view, keys[0]?.id ?? lab.lock, language) : "",
@@ -98,7 +98,7 @@ function recentComparison(view: Mirror): ComparisonContent | null {
 
 /** A user's program shows its form only by the keys that it has written. */
 export function formOf({ etcd }: Mirror, lab: LabView): StoreContent["form"] {
-  if (!hasLock(lab) || lab.isHolderUnknown) return "plain";
+  if (!hasLock(lab) || lab.isHolderUnknown) return "list";
   const isSingle = lab.lab === "etcd-txn" || lab.lab === "kube-lease" || etcd?.keys.has(lab.lock) === true;
   return isSingle ? "single" : "queue";
 }

@@ -95,12 +95,12 @@ function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberContent["no
   const disk = view.slow.disks.find((one) => one.id === id);
   if (disk) return { wordings: messages.slowDisk(formatSpan(languageOf(lang), disk.takes)), tone: "danger" };
   const place = confPlaceOf(id)(view);
-  if (place === "old" || place === "new") return { wordings: [strings.halves[place]], tone: "plain" };
+  if (place === "old" || place === "new") return { wordings: [strings.halves[place]], tone: "neutral" };
   // With a hatched lane between them, two members would otherwise look cut off from each other.
   const others = reachedBy(member, clusterOf(view)).flatMap((one) => (one.id === id ? [] : one.id));
   const isSplit = view.memberIds.some((a) => view.memberIds.some((b) => !linked(view.cuts, a, b)));
   if (!isSplit || view.memberIds.length !== 3 || others.length === 0) return null;
-  return { wordings: [messages.reaches(others.join(", ")), `↔ ${others.join(" ")}`], tone: "plain" };
+  return { wordings: [messages.reaches(others.join(", ")), `↔ ${others.join(" ")}`], tone: "neutral" };
 }
 
 function drainingOf({ timer, liveness }: MemberView, { at, timing }: Mirror): TimeSpan | null {
@@ -123,7 +123,7 @@ function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: L
   const voters = [...new Set(halves.flat())];
   const heardOf = (index: number, among: readonly ProcessId[] = voters): number =>
     among.filter((voter) => (voter === id ? durable : (progress?.[voter]?.match ?? 0)) >= index).length;
-  const count = (has: number, what: Wordings, tone: Tone = "plain"): Count => ({
+  const count = (has: number, what: Wordings, tone: Tone = "neutral"): Count => ({
     figure: figureOf(has, voters.length, lang),
     what,
     tone,

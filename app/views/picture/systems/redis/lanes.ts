@@ -58,7 +58,7 @@ function serverContent(view: Mirror, id: ProcessId, lang: Lang): MemberContent {
   const role = liveness === "running" ? own : strings.roles[liveness];
   const isPrimary = serversAs(view, "primary").includes(id);
   const isReplaced = isPrimary && id !== primaryOf(view);
-  const running = isReplaced ? "isolated" : isPrimary ? "leader" : "plain";
+  const running = isReplaced ? "isolated" : isPrimary ? "leader" : "neutral";
   const count = isServer ? keyCount(view, id, lang) : null;
   const facts = [
     own,
@@ -90,7 +90,7 @@ function keyCount(view: Mirror, id: ProcessId, lang: Lang): Count {
   const tone =
     isUp && believers.length > 0 && believers.every((one) => one.id !== key?.owner || isOld(view, key))
       ? "danger"
-      : "plain";
+      : "neutral";
   // The loser of a race with GETSET leaves its value in the key.
   const isFromLoser = key?.command?.name === "GETSET" && (view.lab?.queue[0]?.client ?? key.owner) !== key.owner;
   if (key === undefined) return { figure: noKey, what: [], tone };

@@ -32,7 +32,7 @@ function withoutRaft(view: Mirror, member: MemberContent, lang: Lang): MemberCon
   const role = isLooking ? ZOOKEEPER_MESSAGES[lang].looking : member.role;
   return {
     ...member,
-    look: follows ? "plain" : isLooking ? "candidate" : look,
+    look: follows ? "neutral" : isLooking ? "candidate" : look,
     role,
     term: null,
     label: STORY_MESSAGES[lang].label(id, isAlone ? [role, PICTURE_MESSAGES[lang].noQuorum] : [role]),

@@ -1,6 +1,6 @@
-import { plainScenes } from "../../../picture/layouts/tour/scenes.ts";
+import { tourScenes } from "../../../picture/layouts/tour/scenes.ts";
 import { StoryStack } from "./story-stack.tsx";
 
-export function StoryPlain() {
-  return <StoryStack sceneAt={plainScenes} />;
+export function StoryTour() {
+  return <StoryStack sceneAt={tourScenes} />;
 }

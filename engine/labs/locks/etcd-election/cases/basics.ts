@@ -61,7 +61,7 @@ function lateRenewal(ownDeadline: boolean): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "election-leader-dies",
     lab: lab("published", "leader", [who(0), who(0.1), who(0.2), { ...who(0.5), variant: "observer" }], ELECTION),

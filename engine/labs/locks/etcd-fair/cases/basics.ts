@@ -193,7 +193,7 @@ const LOCK_QUEUE: LabCase = {
   ],
 };
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   threeClients("published"),
   threeClients("mended"),
   { ...threeClients("mended"), id: "three-clients-counter", lab: { ...fairLab("mended", THREE), resource: "counter" } },

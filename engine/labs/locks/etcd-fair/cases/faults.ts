@@ -28,7 +28,7 @@ function cutOff(variant: "published" | "mended"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "leader-dies",
     lab: fairLab("mended", [who(0, LONG), who(1)]),

@@ -16,7 +16,7 @@ function fifty(): readonly LabClientSpec[] {
   return Array.from({ length: 50 }, (_, i) => who(0.1 * i, { work: i === 0 ? 10 * SECOND : SECOND / 10 }));
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   foreignKey("foreign-key-published", fairLab("published", [who(1), who(1.1)])),
   foreignKey("foreign-key-mended", fairLab("mended", [who(1), who(1.1)])),
   {

@@ -127,7 +127,7 @@ function oldLeader(compat: "3.4" | "3.5"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   holderEnds({
     name: "fair",
     system: "etcd-fair",

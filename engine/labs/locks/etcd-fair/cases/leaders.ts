@@ -57,7 +57,7 @@ function stuckTimer(variant: "published" | "mended"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     // The crashed leader served B's watch. The watch resumes on another member and misses nothing.
     id: "leader-dies-watched",

@@ -34,7 +34,7 @@ function lostPlace(variant: "published" | "mended"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   outlivesPowerCut("power-cut-fair", fairLab("mended", [who(0, LONG), who(1)])),
   lostPlace("published"),
   lostPlace("mended"),

@@ -70,7 +70,7 @@ const FUZZED = labOf(
   { fenced: true },
 );
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "holder-dies-mutex",
     lab: labOf("etcd-mutex", "3.5", [who(0, LONG), who(1)], MUTEX),

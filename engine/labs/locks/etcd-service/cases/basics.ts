@@ -42,7 +42,7 @@ function expiredInService(compat: "3.4" | "3.5"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     // A Lock call without a lease. The server grants one itself, and nobody renews it.
     id: "service-no-lease",

@@ -24,7 +24,7 @@ export function cancelled(limit: number): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     // B cancels just after the lock was granted, with the response in flight. Its key is removed.
     ...cancelled(1_965 * MS),

@@ -29,7 +29,7 @@ function closedChannel(id: string, variant: string, ownDeadline: boolean, expect
 
 const TXN_PRESET = presetOf("txn", "keep-alive", ["etcd-txn", "retry"], TXN);
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "holder-dies-txn",
     lab: labOf("etcd-txn", "retry", [who(0, LONG), who(1)], TXN),

@@ -42,7 +42,7 @@ function discovery(variant: "published" | "mended"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   discovery("published"),
   discovery("mended"),
   {

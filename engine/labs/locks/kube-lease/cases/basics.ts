@@ -43,7 +43,7 @@ function paused(id: string, variant: "published" | "fenced"): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   leaseCase(
     "holder-dies-kube",
     PAIR,

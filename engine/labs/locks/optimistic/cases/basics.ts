@@ -28,7 +28,7 @@ export function inLockstep(count: number): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   inLockstep(10),
   {
     id: "optimistic-pause",

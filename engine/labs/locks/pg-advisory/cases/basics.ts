@@ -24,7 +24,7 @@ const STUCK: LabCase["expect"] = [
   { type: "final-holder", client: A },
 ];
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   sqlCase("pg-advisory-queue", sqlLab(PUBLISHED, [...TWO, who(3)]), [], 20, [
     ...IN_TURN,
     { type: "holders", clients: [A, B, C] },

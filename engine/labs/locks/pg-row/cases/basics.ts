@@ -15,7 +15,7 @@ import type { LabCase } from "../../../case.ts";
 const PUBLISHED = "pg-row-published";
 const lockOf = (name: string): string => `SELECT name FROM jobs WHERE name = '${name}' FOR UPDATE`;
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   sqlCase("pg-row-queue", sqlLab(PUBLISHED, [who(0), who(1), who(2)]), [], 20, [
     { type: "holders", clients: [A, B, C] },
     { type: "no-overlap" },

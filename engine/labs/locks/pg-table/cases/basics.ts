@@ -15,7 +15,7 @@ const LAST_COMMIT_LOST = [at(0.5, { type: "partition", groups: [[N1], [N2, N3]] 
 const lagging = (synchronous: boolean) =>
   sqlLab(FIXED, [who(1, LONG), who(3, LONG)], { servers: 3, synchronous, fenced: true });
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   sqlCase("pg-table-late", sqlLab(PUBLISHED, SLOW_A), [], 20, [
     { type: "overlap", clients: [A, B], from: [10, 10.6], why: "expired" },
     { type: "overlap", clients: [B, C], from: [12, 12.7], why: "deleted" },

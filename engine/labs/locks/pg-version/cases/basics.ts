@@ -12,7 +12,7 @@ const endsWith = (client: typeof A, value: number): LabCase["expect"] => [
 ];
 const BOTH_COUNT = [...endsWith(A, 1), ...endsWith(B, 2)];
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   sqlCase("pg-version-none", sqlLab("pg-version-unchecked", working(3)), [], 6, [...endsWith(A, 1), ...endsWith(B, 1)]),
   sqlCase("pg-version-conflict", sqlLab(PUBLISHED, working(3)), [], 9, [
     ...BOTH_COUNT,

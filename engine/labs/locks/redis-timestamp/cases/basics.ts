@@ -149,7 +149,7 @@ const LISTENERS: LabCase = {
 
 const REDIS = { ttl: 10 * SECOND, beatFirst: null, retry: 200 * MS };
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   LISTENERS,
   {
     id: "holder-dies-redis-timestamp",

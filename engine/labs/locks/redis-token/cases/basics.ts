@@ -120,7 +120,7 @@ const PAUSE_COUNTED: LabCase = {
   ],
 };
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   PAUSE_COUNTED,
   WATCHDOG_OF_THE_DEAD,
   watchdogStops(false),

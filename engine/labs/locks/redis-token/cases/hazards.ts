@@ -30,7 +30,7 @@ function redisPowerCut(durable: boolean): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   holderEnds({
     name: "redis-token",
     system: "redis-token",

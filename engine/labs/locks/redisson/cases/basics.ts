@@ -24,7 +24,7 @@ function withoutRedisson(id: string, release: string): LabCase {
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "redisson-renews",
     lab: redissonLab("watchdog", [who(0), who(1)]),

@@ -36,7 +36,7 @@ function replicated(variant: "watchdog" | "fenced", options: OptionValues = {}) 
 
 const FORGOTTEN = { type: "overlap", clients: [A, B], from: [7, 7.1], why: "forgotten" } as const;
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   paused("pause-redisson", false),
   paused("pause-redisson-fenced", true),
   {

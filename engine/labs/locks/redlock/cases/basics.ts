@@ -60,7 +60,7 @@ const SPLIT: LabCase = {
   ],
 };
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   majorityForgets("published"),
   majorityForgets("durable"),
   majorityForgets("late"),

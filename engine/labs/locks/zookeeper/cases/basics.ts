@@ -285,7 +285,7 @@ function idleRoot(id: string, variant: string, expect: LabCase["expect"]): LabCa
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   {
     id: "three-clients-zookeeper",
     lab: zk("mended", [who(0), who(0.1), who(0.2)]),

@@ -55,7 +55,7 @@ function stopsOnDisconnect(story: LabCase, stopsAt: number, within: readonly [nu
   };
 }
 
-export const STORIES: readonly LabCase[] = [
+export const CASES: readonly LabCase[] = [
   holderEnds({
     name: "zookeeper",
     system: "zookeeper",

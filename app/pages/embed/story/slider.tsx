@@ -1,6 +1,6 @@
 /** The embed of a slider: the picture, the slider and its sentence. */
 import { use } from "react";
-import type { ControlPlayback } from "../../../playback/replay/controls.ts";
+import type { SliderPlayback } from "../../../playback/replay/controls.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";
 import { PlaybackContext } from "../../../playback/use.ts";
 import { loadSliderViews } from "../../../views/slider/lazy.ts";
@@ -14,8 +14,8 @@ import { useFrame, useShows } from "../state.ts";
 import { StageViewport } from "../viewport.tsx";
 import { Controls } from "./controls.tsx";
 
-export function ControlView({ player }: { readonly player: ControlPlayback }) {
-  const { ControlSlider, Experiment } = use(loadSliderViews());
+export function SliderView({ player }: { readonly player: SliderPlayback }) {
+  const { SliderInput, Experiment } = use(loadSliderViews());
   const [{ size, act }, timeline] = [useFrame(({ options }) => options), useShows("timeline")];
   const { downtimes } = player.control;
   if (size === "talk") return <Slide presentation={player} inert={act === "none"} />;
@@ -32,14 +32,14 @@ export function ControlView({ player }: { readonly player: ControlPlayback }) {
           </StageViewport>
         )}
         {timeline && player.hasLanes ? <RunLanes /> : null}
-        <ControlSlider player={player} disabled={act === "none"} />
+        <SliderInput player={player} disabled={act === "none"} />
         <Bar player={player} />
       </Card>
     </PlaybackContext>
   );
 }
 
-function Bar({ player: { control } }: { readonly player: ControlPlayback }) {
+function Bar({ player: { control } }: { readonly player: SliderPlayback }) {
   const { lang, play } = useStoryStrings();
   const shown = control.values[useReplayState(({ chapter }) => chapter.first)];
   return (

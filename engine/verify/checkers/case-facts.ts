@@ -17,7 +17,7 @@ export interface RoleChange {
 /** The pseudo-variable under which a client's state changes are recorded. No program uses this name. */
 export const STATE = "(state)";
 
-export class StoryFacts {
+export class CaseFacts {
   readonly roles: RoleChange[] = [];
   /** The watch events that programs received. */
   readonly notifications: { readonly at: Micros; readonly client: ProcessId | null; readonly what: string }[] = [];

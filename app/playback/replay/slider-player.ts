@@ -7,19 +7,19 @@ import {
   NO_DOWNTIMES,
   type Plot,
   plotOf,
-  type RecordedControl,
+  type RecordedSlider,
   type Replay,
   TRIALS,
 } from "../../../engine/api/replay.ts";
 import type { Compute, RunInfo, StoryBundle } from "../playback.ts";
-import type { ControlPlayback, PresentationOptions, SliderState } from "./controls.ts";
+import type { SliderPlayback, PresentationOptions, SliderState } from "./controls.ts";
 import { Presentation } from "./presentation.ts";
 
 /** A batch is short enough for the next choice not to wait long behind it. */
 const BATCH = 10;
 
-export class ControlPlayer extends Presentation implements ControlPlayback {
-  readonly control: RecordedControl;
+export class SliderPlayer extends Presentation implements SliderPlayback {
+  readonly control: RecordedSlider;
   readonly slider = createStore<SliderState>(() => ({ wanted: null, isPrepared: false, downtimes: {} }));
   readonly #playsTrials: boolean;
   /** The trial on screen, unless it is the one that the script names. */
