@@ -2,9 +2,15 @@
 import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { LogIndex } from "../raft/types.ts";
-import { type Env, predates, type Stamp } from "../sim/process.ts";
+import { engineRules, predates } from "../sim/engine-rules.ts";
+import type { Env, Stamp } from "../sim/process.ts";
 import { ProposalBatcher } from "./proposals.ts";
 import type { Service, ServiceTicket } from "./service.ts";
+
+const RULES = engineRules({
+  /** The response to any attempt of a read counts, and not only that to the latest. */
+  acceptsEarlierAttempts: 12,
+});
 
 interface Read {
   readonly ticket: ServiceTicket;
@@ -29,7 +35,7 @@ export class PendingReads {
   constructor(names: ProposalBatcher, retryAfter: Micros, env: Pick<Env, "engine">) {
     this.#names = names;
     this.#retryAfter = retryAfter;
-    this.#acceptsEarlier = !predates(12, env);
+    this.#acceptsEarlier = !predates(RULES.acceptsEarlierAttempts, env);
   }
 
   /** Starts a read. Returns null if no leader is known. */

@@ -169,14 +169,6 @@ export interface Env {
   readonly onPassword?: (password: string) => void;
 }
 
-/**
- * Whether the run was recorded before engine `version`. Stored runs must replay exactly, so every change to a process's
- * behaviour, messages or trace events keeps the old rule behind this test.
- */
-export function predates(version: number, { engine = version }: Pick<Env, "engine">): boolean {
-  return engine < version;
-}
-
 export type ProcessFactory = (spec: ProcessSpec, env: Env) => Process;
 
 /** An `Out` that records calls as `ProcessEffect`s. */

@@ -1,10 +1,12 @@
 /** The simulated psql terminal. Each input is sent as one query, as with `psql -c`, so it needs no semicolon. */
 import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
-import { type Env, predates, type Process, type ProcessInput, type Stamp } from "../../sim/process.ts";
+import { predates } from "../../sim/engine-rules.ts";
+import type { Env, Process, ProcessInput, Stamp } from "../../sim/process.ts";
 import { nearest } from "../../sim/timers.ts";
 import { type ClientState, type PgQueryOutcome, PostgresClient } from "./core/client.ts";
 import { formatResponse } from "./core/printing.ts";
 import type { PgResponse } from "./core/protocol.ts";
+import { RULES } from "./core/engine-rules.ts";
 
 export interface PsqlConfig {
   readonly servers: readonly ProcessId[];
@@ -80,7 +82,7 @@ export class Psql implements Process {
 
   /** Refuses a backslash command rather than ignore a part of it. */
   #refusalOf(text: string): string | null {
-    if (predates(9, this.#env)) return null;
+    if (predates(RULES.refusesWholeMetaCommand, this.#env)) return null;
     if (text.includes("\n")) return "Nothing ran. Enter a backslash command by itself.";
     const [command, ...args] = text.split(/\s+/);
     const isOtherLogin = args.length > 4 || args.slice(0, 2).some((name) => name !== "-" && name !== "postgres");
@@ -90,7 +92,7 @@ export class Psql implements Process {
   #runMetaCommand([command, , , host = "-", port = "5432"]: readonly string[]): string {
     const { servers, hasPool } = this.#config;
     if (command === "\\?") return HELP;
-    const refusal = predates(9, this.#env)
+    const refusal = predates(RULES.refusesWholeMetaCommand, this.#env)
       ? `Lockstep's psql leaves out ${command}`
       : `${command} is not supported in this simulation`;
     if (command !== "\\q" && command !== "\\c") return `${refusal}. Try \\? for help.`;

@@ -26,56 +26,83 @@ import type { DrawStyle } from "./style.ts";
 import { text } from "./text.ts";
 
 const FACTS_HEIGHT = 44;
-/** Below this width the cards are stacked. */
+/** Below this width the cards are stacked, and the strip of facts has room for two things. */
 const ROW_WIDTH_MIN = 500;
 
 export function drawPrograms(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
-  const programs = programsAt(moment.replay, moment.at);
-  const isWide = box.width >= ROW_WIDTH_MIN;
-  const isCrowd = programs.length > CARDS_MAX;
-  const columns = isCrowd ? Math.min(10, programs.length) : isWide ? programs.length : 1;
   const cards = { ...box, height: box.height - FACTS_HEIGHT - 10 };
+  const strip = { ...box, y: box.y + box.height - FACTS_HEIGHT, height: FACTS_HEIGHT };
+  const drawStrip = box.width >= ROW_WIDTH_MIN ? drawWideStrip : drawNarrowStrip;
+  return [drawClients(style, moment, cards), drawStrip(style, moment, strip)];
+}
+
+/** How the clients share their box. */
+interface Grid {
+  readonly columns: number;
+  readonly gap: number;
+  /** The distance between a client and its highlight. */
+  readonly margin: number;
+  readonly draw: (style: DrawStyle, card: CardDrawing, box: Rect, program: ProgramSnapshot) => Shapes;
+}
+
+function gridOf(count: number, width: number): Grid {
+  if (count > CARDS_MAX) return { columns: Math.min(10, count), gap: 6, margin: 3, draw: drawTile };
+  if (width < ROW_WIDTH_MIN) return { columns: 1, gap: 6, margin: 3, draw: drawCardOrRow };
+  return { columns: count, gap: 20, margin: 5, draw: drawCardOrRow };
+}
+
+function drawClients(style: DrawStyle, moment: StageFrame, box: Rect): Shapes {
+  const programs = programsAt(moment.replay, moment.at);
+  const { columns, gap, margin, draw } = gridOf(programs.length, box.width);
   const record = recordModelAt(moment, style.lang);
-  const places = moment.replay.closeUp && placesOfDetails(cards, isWide, record && linesOf(record));
-  const cell = (i: number): Rect =>
-    places?.clients[i]?.card ??
-    cellOf(cards, i, columns, Math.ceil(programs.length / columns), isWide && !isCrowd ? 20 : 6);
-  const { highlight, replay } = moment;
-  // A narrow image has room for two facts, so the servers are there only if a caption points at one of them.
-  const hasServers = isWide || replay.servers.some(({ id }) => id === highlight);
-  const facts = factsOf(style, moment).slice(0, hasServers && !isWide ? 1 : 2);
-  const isLabelled = replay.servers.some(({ id }) => moment.labels?.[id]);
-  const serverWidth = isLabelled ? 130 : replay.servers.length > 5 ? 50 : 74;
-  const serversWidth = hasServers ? Math.min(box.width * 0.55, replay.servers.length * serverWidth) : 0;
-  const gap = isWide ? 14 : 6;
-  const strip = {
-    ...box,
-    width: box.width - (hasServers ? serversWidth + gap : 0),
-    y: box.y + box.height - FACTS_HEIGHT,
-    height: FACTS_HEIGHT,
-  };
+  const places = moment.replay.closeUp && placesOfDetails(box, box.width >= ROW_WIDTH_MIN, record && linesOf(record));
   return [
-    programs.map((program, i) => [
-      isCrowd
-        ? drawTile(style, drawingOf(style, program, moment), program.state === "done", cell(i))
-        : drawCardOrRow(style, drawingOf(style, program, moment), cell(i)),
-      drawHighlight(
-        style,
-        moment,
-        clientName(program.id),
-        cell(i),
-        Math.min(12, cell(i).height / 5),
-        isCrowd || !isWide ? 3 : 5,
-      ),
-    ]),
+    programs.map((program, i) => {
+      const cell = places?.clients[i]?.card ?? cellOf(box, i, columns, Math.ceil(programs.length / columns), gap);
+      return [
+        draw(style, drawingOf(style, program, moment), cell, program),
+        drawHighlight(style, moment, clientName(program.id), cell, Math.min(12, cell.height / 5), margin),
+      ];
+    }),
     places?.clients.map(({ notes }, i) => programs[i] && drawNotes(style, notesOf(style, programs[i], moment), notes)),
     record && places && drawRecord(style, record, moment.field, places.record),
-    facts.map((one, i) => {
-      const place = cellOf(strip, i, facts.length, 1, gap);
-      return [fact(style, one, place), drawHighlight(style, moment, one.part, place, 8, 2)];
-    }),
-    hasServers && drawServerRow(style, moment, { ...strip, x: box.x + box.width - serversWidth, width: serversWidth }),
   ];
+}
+
+function drawWideStrip(style: DrawStyle, moment: StageFrame, strip: Rect): Shapes {
+  return drawFactsAndServers(style, moment, factsOf(style, moment), strip, 14);
+}
+
+/** The servers replace the second fact if a caption points at one of them. */
+function drawNarrowStrip(style: DrawStyle, moment: StageFrame, strip: Rect): Shapes {
+  const facts = factsOf(style, moment);
+  return moment.replay.servers.some(({ id }) => id === moment.highlight)
+    ? drawFactsAndServers(style, moment, facts.slice(0, 1), strip, 6)
+    : drawFacts(style, moment, facts, strip, 6);
+}
+
+function drawFactsAndServers(
+  style: DrawStyle,
+  moment: StageFrame,
+  facts: readonly Fact[],
+  strip: Rect,
+  gap: number,
+): Shapes {
+  const { servers } = moment.replay;
+  const isLabelled = servers.some(({ id }) => moment.labels?.[id]);
+  const serverWidth = isLabelled ? 130 : servers.length > 5 ? 50 : 74;
+  const width = Math.min(strip.width * 0.55, servers.length * serverWidth);
+  return [
+    drawFacts(style, moment, facts, { ...strip, width: strip.width - (width + gap) }, gap),
+    drawServerRow(style, moment, { ...strip, x: strip.x + strip.width - width, width }),
+  ];
+}
+
+function drawFacts(style: DrawStyle, moment: StageFrame, facts: readonly Fact[], box: Rect, gap: number): Shapes {
+  return facts.map((one, i) => {
+    const place = cellOf(box, i, facts.length, 1, gap);
+    return [fact(style, one, place), drawHighlight(style, moment, one.part, place, 8, 2)];
+  });
 }
 
 function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, at, labels }: StageFrame): CardDrawing {
@@ -106,7 +133,8 @@ function notesOf(style: DrawStyle, program: ProgramSnapshot, moment: StageFrame)
   };
 }
 
-function drawTile(style: DrawStyle, card: CardDrawing, isDone: boolean, box: Rect): Shapes {
+function drawTile(style: DrawStyle, card: CardDrawing, box: Rect, { state }: ProgramSnapshot): Shapes {
+  const isDone = state === "done";
   const type = { size: 14, bold: !isDone, fill: isDone ? style.mark : style.ink, room: box.width - 4 };
   return [
     drawCardFrame(style, card, box),

@@ -138,7 +138,17 @@ function passDerivedLines(player: LivePlayback): void {
 /** More than the steps that background threads take between two lines of any main thread. */
 const STEPS_MAX = 200;
 
-/** Runs everyone until some client has run one line. A comparison that a client has yet to pass comes first. */
+/** A client at the place where a step began. */
+type PlacedClient = Position & { readonly client: LabClientView };
+
+interface LineStep {
+  /** Undefined if no client ran a line. */
+  readonly mover: PlacedClient | undefined;
+  /** Where the engine was, if it has moved. */
+  readonly position?: Undo["position"];
+}
+
+/** Lets some client run one line, by preference the selected one. */
 function stepAnyClient(player: LivePlayback): Promise<void> {
   return act(player, async () => {
     const { cursors, report, history, language } = useSession.getState();
@@ -146,20 +156,7 @@ function stepAnyClient(player: LivePlayback): Promise<void> {
     const all = clientsOf(player)
       .toSorted((a, b) => Number(b.id === selected) - Number(a.id === selected))
       .map((client) => ({ client, ...positionIn(player, client) }));
-    const hasMoved = ({ client, line, status }: (typeof all)[number]): boolean => {
-      const now = positionIn(player, clientIn(player, client.id) ?? client);
-      return now.line !== line && now.status !== "crashed" && status !== "crashed";
-    };
-    let mover = all.find(({ isDerived, status }) => isDerived && status !== "paused");
-    let position: Undo["position"];
-    if (mover === undefined) position = (await player.debug({ do: "release" }))?.from;
-    else moveCursor(mover.client, mover.index + 1);
-    for (let steps = 0; mover === undefined && steps < STEPS_MAX; steps += 1) {
-      const before = clientsOf(player);
-      await player.step("step:*");
-      mover = all.find(hasMoved);
-      if (clientsOf(player).every((client, i) => client === before[i])) break;
-    }
+    const { mover, position } = passComparison(all) ?? (await runToNextLine(player, all));
     if (mover === undefined) return useSession.setState({ report: null, history: [] });
     const { client, line } = mover;
     useSelectedClient.setState(client.id, true);
@@ -168,6 +165,31 @@ function stepAnyClient(player: LivePlayback): Promise<void> {
       history: [...history.slice(-HISTORY_MAX), { client: client.id, cursors, report, ...(position && { position }) }],
     });
   });
+}
+
+/** Passes a line that needs no step of the engine. Null if no client stands at one. */
+function passComparison(all: readonly PlacedClient[]): LineStep | null {
+  const mover = all.find(({ isDerived, status }) => isDerived && status !== "paused");
+  if (mover === undefined) return null;
+  moveCursor(mover.client, mover.index + 1);
+  return { mover };
+}
+
+/** Runs everyone until some client is on another line, or nothing happens any more. */
+async function runToNextLine(player: LivePlayback, all: readonly PlacedClient[]): Promise<LineStep> {
+  const hasMoved = ({ client, line, status }: PlacedClient): boolean => {
+    const now = positionIn(player, clientIn(player, client.id) ?? client);
+    return now.line !== line && now.status !== "crashed" && status !== "crashed";
+  };
+  const position = (await player.debug({ do: "release" }))?.from;
+  for (let steps = 0; steps < STEPS_MAX; steps += 1) {
+    const before = clientsOf(player);
+    await player.step("step:*");
+    const mover = all.find(hasMoved);
+    if (mover !== undefined) return { mover, position };
+    if (clientsOf(player).every((client, i) => client === before[i])) break;
+  }
+  return { mover: undefined };
 }
 
 /** Undoes the last step. If the run has moved since, it goes back by one line of the selected client. */

@@ -5,7 +5,6 @@ import { backingSystemOf, type LabConfig } from "../../../../engine/api/lock-lab
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useRunState } from "../../../playback/live/use.ts";
-import { rowsOf } from "../../../shared/view/lock-facts.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
 import { useSize } from "../../../shared/ui/use-size.ts";
@@ -13,18 +12,17 @@ import { usePalette } from "../../../shared/ui/palette.ts";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { MiniCluster } from "../sandbox/mini-cluster.tsx";
 import { Card } from "../sandbox/parts.tsx";
-import { type ClientRow, clientRows, hasLock } from "../../stage/lock/card-model.ts";
+import { type ClientRow, hasLock } from "../../stage/lock/card-model.ts";
+import { type Arrangement, sideBySide, stacked } from "./arrangement.ts";
 import { Client, Crowd } from "./clients.tsx";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
-import { lostHoldOf, Queue, ServerState } from "./queue.tsx";
+import { Queue, ServerState } from "./queue.tsx";
 import { NextStep, type Offers } from "./next-step.tsx";
 import { Resource } from "./resource.tsx";
 import css from "./stage.module.css";
 
-/** In pixels at a 16 px root font: the narrowest column, and the width below which the clients are stacked. */
-const COLUMN = 205;
+/** In pixels at a 16 px root font. */
 const STACKED_BELOW = 430;
-const COLUMNS_MAX = 4;
 
 export function LockStage(offers: Offers) {
   const view = useThrottledView();
@@ -32,6 +30,7 @@ export function LockStage(offers: Offers) {
   const config = useRunState(({ spec }) => spec.config.lab);
   const [measure, size] = useSize();
   const { scale } = usePalette();
+  const selected = useSelectedClient();
   const width = (size?.width ?? 0) / scale;
   return (
     <div ref={measure} className={css["stage"]} data-stacked={width < STACKED_BELOW ? "" : undefined}>
@@ -41,8 +40,7 @@ export function LockStage(offers: Offers) {
           account={accountFor(view)}
           config={config}
           offers={offers}
-          isStacked={width < STACKED_BELOW}
-          room={width < STACKED_BELOW ? 3 : Math.min(COLUMNS_MAX, Math.max(3, Math.floor(width / COLUMN)))}
+          arrangement={width < STACKED_BELOW ? stacked(lab, selected) : sideBySide(lab, selected, width)}
         />
       )}
     </div>
@@ -54,52 +52,36 @@ interface LayersProps {
   readonly account: Account;
   readonly config: LabConfig;
   readonly offers: Offers;
-  /** How many entries or cards fit side by side. */
-  readonly room: number;
-  /** Each client and its entry are one row of the queue. */
-  readonly isStacked: boolean;
+  readonly arrangement: Arrangement;
 }
 
-function Layers({ lab, account, config, offers, room, isStacked }: LayersProps) {
+function Layers({ lab, account, config, offers, arrangement }: LayersProps) {
   const { find } = useLanguage();
   const messages = useMessages(LOCK_MESSAGES);
-  const selected = useSelectedClient();
   const system = backingSystemOf(config.system);
-  const rows = rowsOf(lab);
-  // A stale holder's entry is gone, but it explains the failure, so it stays on show until its client notices.
-  const entries = rows.filter(({ place, client }) => place !== null || (!isStacked && lostHoldOf(lab, client)));
-  const clients = clientRows(lab);
-  const isCrowd = clients.length > room;
-  const columns = Math.min(room, Math.max(clients.length, entries.length, 2));
-  // Above a crowd's tiles, a phone has room only for the holder's entry.
-  const isBrief = isStacked && isCrowd;
-  const shown = entries.slice(0, isBrief ? 1 : entries.length > columns ? columns - 1 : columns);
-  const focus =
-    clients.find(({ client }) => client.id === selected) ?? clients.find(({ client }) => client.believes) ?? clients[0];
-  const cards = isCrowd ? clients.filter((row) => row === focus) : clients;
+  const { isStacked, columns, entries: shown, hidden, cards, crowd } = arrangement;
   const wires = shown.flatMap((entry, from): Wire[] => {
     const to = cards.findIndex(({ client }) => client.id === entry.client?.id);
     return to < 0 || entry.place === null ? [] : [{ from, to, isSolid: entry.holds }];
   });
   const writers = cards.map(({ client }, i): Wire => ({ from: i, to: i, isSolid: client.believes }));
   const resource = hasLock(lab) || lab.resource?.writes.length ? lab.resource : null;
-  const ordered = isStacked ? cards.toSorted((a, b) => rows.indexOf(a) - rows.indexOf(b)) : cards;
   const clientList = (
     <div className={css["clients"]} style={{ "--columns": columns }} role="group" aria-label={messages.clients}>
-      {ordered.map((row, i) => (
+      {cards.map((row, i) => (
         <Fragment key={row.client.id}>
-          {isStacked && i > 0 ? <Watch row={row} above={ordered[i - 1]} /> : null}
+          {isStacked && i > 0 ? <Watch row={row} above={cards[i - 1]} /> : null}
           <Client
             lab={lab}
             account={account}
             row={row}
             terms={messages.systems[system]}
-            isNamed={!isCrowd}
+            isNamed={crowd === null}
             isStacked={isStacked}
           />
         </Fragment>
       ))}
-      {isCrowd ? <Crowd rows={clients} selected={focus} /> : null}
+      {crowd && <Crowd rows={crowd} selected={cards[0]} />}
     </div>
   );
   return (
@@ -114,11 +96,7 @@ function Layers({ lab, account, config, offers, room, isStacked }: LayersProps) 
         }
         actions={<MiniCluster />}
       >
-        <Queue
-          {...{ lab, system, shown, columns }}
-          carded={cards}
-          hidden={isBrief ? 0 : entries.length - shown.length}
-        />
+        <Queue {...{ lab, system, shown, columns, hidden }} carded={cards} />
         {isStacked ? clientList : null}
         <ServerState lab={lab} />
       </Card>

@@ -50,7 +50,7 @@ export function cellFace(scene: SceneContent, lane: number, cell: CellContent, t
       edge: edgeOf(cell, ring) ?? (cell.isDimmed ? CARD_EDGE : undefined),
     }),
     ...place(hasTag && badge(tag, { padding: TAG.padding, fill: "raised" }), { x: box.x + TAG.x, y: box.y + TAG.y }),
-    ...textsOf(scene, cell, box, ink, namesTerm && !hasTag),
+    ...(layout.log.hasTwoLines ? twoLines : oneLine)({ scene, cell, box, ink, hasTab: namesTerm && !hasTag }),
   ];
   return { id, index, term, namesTerm, isSolid, outcome, label, ring, box, marks };
 }
@@ -69,73 +69,101 @@ function edgeOf({ isSolid, isTinted }: CellContent, ring: CellFace["ring"]): Edg
   return ring && { paint: RINGS[ring], width: 3, inset: 2 };
 }
 
-/** The outcome has the first claim on the room, then the name, the term's tab and the verb, and last the glyph. */
-function textsOf(scene: SceneContent, cell: CellContent, box: Box, ink: Paint, hasTab: boolean): readonly Mark[] {
-  const { ruler, layout, language } = scene;
-  const { name, glyph, term } = cell;
-  const { hasTwoLines } = layout.log;
-  const isLow = hasTwoLines && box.height < LOW_BELOW && cell.verb.length > 0;
+/** The outcome has the first claim on a cell's room, then the name, the term's tab and the verb, and last the glyph. */
+interface Lettering {
+  readonly scene: SceneContent;
+  readonly cell: CellContent;
+  readonly box: Box;
+  readonly ink: Paint;
+  readonly hasTab: boolean;
+}
+
+/** The verb stands above the name. */
+function twoLines(lettering: Lettering): readonly Mark[] {
+  const { scene, cell, box } = lettering;
+  const { ruler } = scene;
+  const isLow = box.height < LOW_BELOW && cell.verb.length > 0;
   const leading = isLow ? 1 : LEADING;
-  const wished = nameTypeOf(name, box, hasTwoLines, isLow);
-  const nameWidth = ruler.roomFor(name, wished);
+  const wished: Type = isLow ? { size: 13, weight: 700 } : nameTypeOf(lettering, 17);
+  const nameWidth = ruler.roomFor(cell.name, wished);
 
   // The outcome stands inside the cell, where it cannot be taken for a neighbour's. It ends the shorter line.
   const outcome = outcomeOf(cell);
   const taken = outcome ? OUTCOME.diameter + OUTCOME.gap : 0;
   const shortestVerb = cell.verb.at(-1) ?? "";
   const fitsAfterVerb = ruler.widthOf(shortestVerb, { ...SMALL, size: SIZE_MIN }) + OUTCOME.diameter <= box.width;
-  const endsVerb = hasTwoLines && fitsAfterVerb && ruler.roomFor(shortestVerb, SMALL) < nameWidth;
+  const endsVerb = fitsAfterVerb && ruler.roomFor(shortestVerb, SMALL) < nameWidth;
   const width = box.width - (endsVerb ? 0 : taken);
 
-  const tabWordings = [PICTURE_MESSAGES[language.lang].term(term), String(term)];
-  const tabRoom = hasTwoLines ? width - nameWidth - MARGINS.tabBesideName : 0;
-  const tabText = hasTab ? ruler.fit(tabWordings, SMALL, tabRoom) : "";
-  const tabWidth = hasTab ? ruler.roomFor(tabText, SMALL) + TAB.margins : 0;
-  const tab = badge(words(ruler, tabText, SMALL, "raised"), { padding: TAB.padding, radius: TAB.radius, fill: ink });
-
-  const verbRoom = hasTwoLines
-    ? box.width - MARGINS.verb - (endsVerb ? taken : 0)
-    : width - nameWidth - tabWidth - MARGINS.verbBesideName;
-  const said = verbOf(scene, cell, box, verbRoom, ink, leading);
-
-  const lineRoom = width - MARGINS.name - tabWidth;
-  const besideVerb = hasTwoLines ? lineRoom : lineRoom - said.width - ONE_LINE.gap;
-  // On one line, an outcome or a tab may leave room for the whole name only without the verb.
-  const least = ruler.widthOf(name, { ...wished, size: SIZE_MIN }) - 2;
-  const isCrowded = (outcome !== null || hasTab) && besideVerb < least && least <= lineRoom;
-  const verb = !isCrowded && said;
-  const nameRoom = isCrowded ? lineRoom : besideVerb;
-  const type = ruler.shrink(name, wished, nameRoom);
-  const hasGlyph = glyph !== null && nameWidth + wished.size + 2 <= nameRoom;
-  const subject = row(
-    0.18 * type.size,
-    hasTab && tab,
-    hasGlyph && sign(glyph, type.size, ink),
-    words(ruler, name, type, ink, { room: nameRoom + 2, isKey: true, leading }),
-    !endsVerb && outcome,
-  );
-  const lineGap = isLow ? 0 : LINE_GAP * box.height;
-  if (hasTwoLines) return placeIn(column(lineGap, row(OUTCOME.gap, verb, endsVerb && outcome), subject), box);
-  const inner = { ...box, x: box.x + ONE_LINE.padding, width: box.width - 2 * ONE_LINE.padding };
-  return [...placeIn(verb, inner, "start"), ...placeIn(subject, inner, "end")];
+  const tab = tabOf(lettering, width - nameWidth - MARGINS.tabBesideName);
+  const verb = verbOf(lettering, box.width - MARGINS.verb - (endsVerb ? taken : 0), leading);
+  const name = { wished, room: width - MARGINS.name - tab.width, leading };
+  const subject = subjectOf(lettering, tab.piece, name, endsVerb ? null : outcome);
+  return placeIn(column(isLow ? 0 : LINE_GAP * box.height, row(OUTCOME.gap, verb, endsVerb && outcome), subject), box);
 }
 
-/** A client's letter is larger than a key's name. */
-function nameTypeOf(name: string, { height }: Box, hasTwoLines: boolean, isLow: boolean): Type {
-  if (isLow) return { size: 13, weight: 700 };
-  if (name.length > 2) return { size: 15, weight: 700 };
-  return { size: height >= LARGE_FROM ? 22 : hasTwoLines ? 17 : 14, weight: 700 };
+/** The verb stands at the start of the line, and the name at its end. */
+function oneLine(lettering: Lettering): readonly Mark[] {
+  const { scene, cell, box, hasTab } = lettering;
+  const { ruler } = scene;
+  const wished = nameTypeOf(lettering, 14);
+  const outcome = outcomeOf(cell);
+  const width = box.width - (outcome ? OUTCOME.diameter + OUTCOME.gap : 0);
+  const tab = tabOf(lettering, 0);
+  const verb = verbOf(
+    lettering,
+    width - ruler.roomFor(cell.name, wished) - tab.width - MARGINS.verbBesideName,
+    LEADING,
+  );
+
+  // An outcome or a tab may leave room for the whole name only without the verb.
+  const lineRoom = width - MARGINS.name - tab.width;
+  const besideVerb = lineRoom - verb.width - ONE_LINE.gap;
+  const least = ruler.widthOf(cell.name, { ...wished, size: SIZE_MIN }) - 2;
+  const isCrowded = (outcome !== null || hasTab) && besideVerb < least && least <= lineRoom;
+  const name = { wished, room: isCrowded ? lineRoom : besideVerb, leading: LEADING };
+  const inner = { ...box, x: box.x + ONE_LINE.padding, width: box.width - 2 * ONE_LINE.padding };
+  return [
+    ...placeIn(!isCrowded && verb, inner, "start"),
+    ...placeIn(subjectOf(lettering, tab.piece, name, outcome), inner, "end"),
+  ];
+}
+
+/** A client's letter has another size than a key's name. */
+function nameTypeOf({ cell, box }: Lettering, letterSize: number): Type {
+  if (cell.name.length > 2) return { size: 15, weight: 700 };
+  return { size: box.height >= LARGE_FROM ? 22 : letterSize, weight: 700 };
+}
+
+/** The term's tab, and the width that it takes from its line. */
+function tabOf({ scene, cell, ink, hasTab }: Lettering, room: number): { piece: Piece | null; width: number } {
+  if (!hasTab) return { piece: null, width: 0 };
+  const { ruler, language } = scene;
+  const text = ruler.fit([PICTURE_MESSAGES[language.lang].term(cell.term), String(cell.term)], SMALL, room);
+  const piece = badge(words(ruler, text, SMALL, "raised"), { padding: TAB.padding, radius: TAB.radius, fill: ink });
+  return { piece, width: ruler.roomFor(text, SMALL) + TAB.margins };
+}
+
+/** The name with what stands beside it. */
+function subjectOf(
+  { scene: { ruler }, cell: { name, glyph }, ink }: Lettering,
+  tab: Piece | null,
+  { wished, room, leading }: { wished: Type; room: number; leading: number },
+  outcome: Piece | null,
+): Piece {
+  const type = ruler.shrink(name, wished, room);
+  const hasGlyph = glyph !== null && ruler.roomFor(name, wished) + wished.size + 2 <= room;
+  return row(
+    0.18 * type.size,
+    tab,
+    hasGlyph && sign(glyph, type.size, ink),
+    words(ruler, name, type, ink, { room: room + 2, isKey: true, leading }),
+    outcome,
+  );
 }
 
 /** The verbs in a row of cells look alike, so the longest one decides their size, and the wording of those for leases. */
-function verbOf(
-  { ruler, language }: SceneContent,
-  cell: CellContent,
-  box: Box,
-  room: number,
-  ink: Paint,
-  leading: number,
-): Piece {
+function verbOf({ scene: { ruler, language }, cell, box, ink }: Lettering, room: number, leading: number): Piece {
   const { revoke } = PICTURE_MESSAGES[language.lang].verbs;
   const longest = ruler.fit(revoke, SMALL, room);
   const wordings =

@@ -177,22 +177,44 @@ function discFace(scene: SceneContent, { id, look, role, label, draining }: Memb
   return { box, marks, look, label, ripple: own.hue };
 }
 
+/** Where a term stands, and how much of it has room there. */
+interface TermPlace {
+  readonly at: Point;
+  readonly anchor: "start" | "middle";
+  /** It shows only its number. */
+  readonly isShort: boolean;
+  readonly hasHandle: boolean;
+}
+
+/** @param needed the width of the term's words */
+function termPlaceOf({ layout, hasControls }: SceneContent, lane: number, needed: number): TermPlace {
+  const { slotKind, radius } = layout;
+  const { disc, slot } = laneAt(layout, lane);
+  const { y } = TERMS[slotKind];
+  if (slotKind === "edge")
+    return {
+      at: { x: disc.x, y: disc.y + radius + y },
+      anchor: "middle",
+      isShort: needed > 2 * radius + 6,
+      hasHandle: false,
+    };
+  if (slotKind === "coin")
+    return { at: { x: slot.x - 2, y: disc.y + y }, anchor: "start", isShort: true, hasHandle: false };
+  const hasHandle = hasControls && needed + HANDLE_ROOM <= slot.width;
+  return { at: { x: slot.x, y: disc.y + y }, anchor: "start", isShort: false, hasHandle };
+}
+
 /** A click on the disc crashes the member, so its term is the handle of its panel. Without a term, that is a sign. */
 function termFace(scene: SceneContent, member: MemberContent, lane: number): TermFace {
   const term = member.term ?? 0;
   const hasTerm = member.term !== null;
   const { layout, language, ruler, hasControls } = scene;
-  const { slotKind, radius } = layout;
-  const { disc, slot } = laneAt(layout, lane);
-  const { y, size, height, padding } = TERMS[slotKind];
+  const { size, height, padding } = TERMS[layout.slotKind];
   const tones = tonesOf(scene);
   const ink = tones.ink(hasTerm ? "term-ink" : "ink-2");
   const type: Type = { size, weight: 650 };
   const label = hasTerm ? PICTURE_MESSAGES[language.lang].term(term) : "";
-  const needed = ruler.roomFor(label, type);
-  const isOnEdge = slotKind === "edge";
-  const isShort = slotKind === "coin" || (isOnEdge && needed > 2 * radius + 6);
-  const hasHandle = hasControls && !isShort && !isOnEdge && needed + HANDLE_ROOM <= slot.width;
+  const { at, anchor, isShort, hasHandle } = termPlaceOf(scene, lane, ruler.roomFor(label, type));
   const content = row(
     0.15 * size,
     words(ruler, isShort ? String(term) : label, type, ink),
@@ -207,9 +229,7 @@ function termFace(scene: SceneContent, member: MemberContent, lane: number): Ter
   });
   // The button is larger than its badge, so that a finger can hit it.
   const target = { ...piece, width: Math.max(TARGET, piece.width), height: Math.max(TARGET, height) };
-  const { box } = isOnEdge
-    ? figure(target, { x: disc.x, y: disc.y + radius + y }, "middle")
-    : figure(target, { x: slot.x - (slotKind === "coin" ? 2 : 0), y: disc.y + y });
+  const { box } = figure(target, at, anchor);
   const marks = placeIn((hasTerm || hasControls) && piece, box);
   const digits = { term, marks: marks.filter(({ is }) => is === "text") };
   return { box, term, label, marks: marks.filter(({ is }) => is !== "text"), digits };

@@ -93,7 +93,7 @@ function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number
     Math.max(0, laneOf(scene, member)),
     index - scene.first,
     placeOfKey(scene, hop),
-    hop.from.is === "store",
+    hop.from.is === "store" ? "beside" : "usual",
   );
 }
 

@@ -8,6 +8,7 @@ import {
   distance,
   mix,
   type Path,
+  type Point,
   rounded,
   type Route,
   upright,
@@ -96,37 +97,61 @@ export function copyOf(layout: Layout, from: number, to: number, column: number,
 /** A gap between the logs and the store that is lower than this has room only for a curve. */
 const LEVELS_FROM = 54;
 
-/**
- * From a member's cell to a key's place, around the other members' cells.
- * @param isBeside it runs beside the usual line, because an expiry takes this way in both directions
- */
-export function applyOf(layout: Layout, lane: number, column: number, place: number, isBeside = false): Path {
-  const { isSide, lanes, log, keys, stair } = layout;
+/** An expiry goes between a log and the store in both directions, so its first way runs beside the usual line. */
+type Track = "usual" | "beside";
+
+/** The way between the logs' edge and a key. */
+interface Crossing {
+  /** The lane next to the store. */
+  readonly outer: number;
+  readonly edgeY: number;
+  /** The direction from the logs to the store: -1 for up. */
+  readonly heading: -1 | 1;
+  onwardFrom(x: number): Path;
+}
+
+/** From a member's cell to a key's place, around the other members' cells. */
+export function applyOf(layout: Layout, lane: number, column: number, place: number, track: Track = "usual"): Path {
+  const { log, keys, stair } = layout;
   const cell = boxAt(laneAt(layout, lane).cells, column);
-  const key = boxAt(keys, place);
-  const start = { ...centreOf(cell), x: cell.x + cell.width * (isBeside ? 0.2 : 0.5) };
-  const outer = isSide ? 0 : lanes.length - 1;
-  const { box } = laneAt(layout, outer);
-  const edgeY = isSide ? box.y : box.y + box.height;
-  // The bay's tab and the store's heading stand above the keys.
-  const end = isSide
-    ? { x: key.x + key.width * (isBeside ? 0.2 : 0.5), y: key.y + key.height + 2 }
-    : { x: key.x + key.width - (isBeside ? 50 : 20), y: key.y - 28 };
-  const onwardFrom = (x: number): Path => {
-    const from = { x, y: edgeY };
-    if (!isSide && end.y - edgeY < LEVELS_FROM) return upright(from, end);
-    // The two lines cross the gutter at different levels, chosen so that they do not meet.
-    const turnsFirst = x > end.x ? isBeside : !isBeside;
-    const y = mix(edgeY + (isSide ? 0 : layout.heads.raft.height), end.y, turnsFirst ? 0.25 : 0.58);
-    return rounded([from, { x, y }, { x: end.x, y }, end], 12);
-  };
-  if (lane === outer) return [start, ...onwardFrom(start.x)];
+  const start = { ...centreOf(cell), x: cell.x + cell.width * ACROSS[track] };
+  const crossing = (layout.isSide ? toStoreAbove : toStoreBelow)(layout, boxAt(keys, place), track);
+  if (lane === crossing.outer) return [start, ...crossing.onwardFrom(start.x)];
   // The copies run on the column's right.
   const x = cell.x - (log.pitch - cell.width) / 2;
-  const gapY = start.y + (isSide ? -stair.y : stair.y) / 2;
+  const gapY = start.y + (crossing.heading * stair.y) / 2;
   const inner = cell.x + cell.width / 5;
-  const corners = [start, { x: inner, y: start.y }, { x: inner, y: gapY }, { x, y: gapY }, { x, y: edgeY }];
-  return [...rounded(corners, 7), ...onwardFrom(x)];
+  const corners = [start, { x: inner, y: start.y }, { x: inner, y: gapY }, { x, y: gapY }, { x, y: crossing.edgeY }];
+  return [...rounded(corners, 7), ...crossing.onwardFrom(x)];
+}
+
+/** Where a track meets a cell or a key, as a part of its width. */
+const ACROSS: Readonly<Record<Track, number>> = { usual: 0.5, beside: 0.2 };
+
+function toStoreAbove(layout: Layout, key: Box, track: Track): Crossing {
+  const edgeY = laneAt(layout, 0).box.y;
+  const end = { x: key.x + key.width * ACROSS[track], y: key.y + key.height + 2 };
+  return { outer: 0, edgeY, heading: -1, onwardFrom: (x) => overGutter({ x, y: edgeY }, edgeY, end, track) };
+}
+
+function toStoreBelow(layout: Layout, key: Box, track: Track): Crossing {
+  const outer = layout.lanes.length - 1;
+  const { box } = laneAt(layout, outer);
+  const edgeY = box.y + box.height;
+  // The bay's tab and the store's heading stand above the keys.
+  const end = { x: key.x + key.width - (track === "beside" ? 50 : 20), y: key.y - 28 };
+  const onwardFrom = (x: number): Path =>
+    end.y - edgeY < LEVELS_FROM
+      ? upright({ x, y: edgeY }, end)
+      : overGutter({ x, y: edgeY }, edgeY + layout.heads.raft.height, end, track);
+  return { outer, edgeY, heading: 1, onwardFrom };
+}
+
+/** The two tracks cross the gutter at different levels, chosen so that they do not meet. */
+function overGutter(from: Point, gutterY: number, end: Point, track: Track): Path {
+  const firstToTurn: Track = from.x > end.x ? "beside" : "usual";
+  const y = mix(gutterY, end.y, track === firstToTurn ? 0.25 : 0.58);
+  return rounded([from, { x: from.x, y }, { x: end.x, y }, end], 12);
 }
 
 /** The place of a count of copies or votes: after the last cell of a log. */

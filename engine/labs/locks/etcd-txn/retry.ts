@@ -2,7 +2,7 @@
  * The transaction lock with retries. The client that creates the key holds the lock; the others retry after a delay.
  */
 import { SECOND } from "../../../base/units.ts";
-import { predates } from "../../../sim/process.ts";
+import { engineRules, predates } from "../../../sim/engine-rules.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { RequestOf, ResponseOf } from "../../../systems/etcd/core/api/methods.ts";
@@ -11,6 +11,11 @@ import { type EtcdRequest, isLeaseGone } from "../../../systems/etcd/driver.ts";
 import { type ActionResult, NEW_LOCALS, type Program, type ProgramStep, type StepTransition } from "../../program.ts";
 import { beatSleep, callAction, grantAction, renewAction, revisionOf, revokeAction } from "../../steps/etcd.ts";
 import { believing, NO_WORK, type WorkLocals, workSteps } from "../../steps/work.ts";
+
+const RULES = engineRules({
+  /** A client whose lease may have run out before the response arrived has lost the lock. */
+  checksDeadlineOnGrant: 10,
+});
 
 interface Txn extends WorkLocals {
   readonly lease: LeaseId;
@@ -44,7 +49,8 @@ export const TRY: TxnStep = {
     const revision = revisionOf(header);
     const isMine = succeeded || found?.lease === l.lease;
     // A response can be so late that the lease has expired meanwhile.
-    if (isMine && here.mono >= (l.deadline ?? Infinity) && !predates(10, here)) return { to: "lost" };
+    if (isMine && here.mono >= (l.deadline ?? Infinity) && !predates(RULES.checksDeadlineOnGrant, here))
+      return { to: "lost" };
     if (succeeded) return { to: "work", set: { holder: here.self, ...believing(here, l.params, String(revision)) } };
     // The key has this client's lease, so an earlier attempt succeeded and its response was lost.
     if (found?.lease === l.lease) return { to: "work", set: believing(here, l.params, String(found.createRevision)) };

@@ -1,7 +1,12 @@
 /** The background threads of the ZooKeeper lock, which handle session renewals and session loss. */
-import { predates } from "../../../sim/process.ts";
+import { engineRules, predates } from "../../../sim/engine-rules.ts";
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import { eventIn, watchAction, watchIn, type ZkStep } from "./common.ts";
+
+const RULES = engineRules({
+  /** A holder with that option gives up as soon as it is disconnected. */
+  stopsOnDisconnect: 9,
+});
 
 /**
  * The client reports Disconnected after two thirds of the session timeout at the latest, so before the session can
@@ -12,7 +17,7 @@ export function awaitSession(stopsOnDisconnect: boolean): ZkStep {
     act: ({ session }) => ({ do: "await", watch: session, until: null }),
     then: ({ node, believes }, got, here) => {
       const what = eventIn(got);
-      if (what === "Disconnected" && believes && stopsOnDisconnect && !predates(9, here))
+      if (what === "Disconnected" && believes && stopsOnDisconnect && !predates(RULES.stopsOnDisconnect, here))
         return { to: "session-await", set: { believes: false }, interrupt: { main: "give-up" } };
       // Lost ends the old session and its node. A request that is still pending may yet belong to the new session.
       const isOver = what === "Expired" || (what === "Lost" && node !== null);

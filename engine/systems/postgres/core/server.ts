@@ -1,14 +1,9 @@
 /** The PostgreSQL server process: the database, its WAL, replication and the connection pool. */
 import type { ProcessId } from "../../../sim/command.ts";
-import {
-  type ConnectionId,
-  type Env,
-  predates,
-  type Process,
-  type ProcessInput,
-  type Stamp,
-} from "../../../sim/process.ts";
+import { predates } from "../../../sim/engine-rules.ts";
+import type { ConnectionId, Env, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
 import { nearest, running } from "../../../sim/timers.ts";
+import { RULES } from "./engine-rules.ts";
 import { Database } from "./database.ts";
 import { withEngine8 } from "./engine8.ts";
 import { fatal, TERMINATED } from "./errors.ts";
@@ -84,7 +79,7 @@ export class PostgresServer implements Process {
 
   step(input: ProcessInput, stamp: Stamp): void {
     Object.assign(this.#now, stamp);
-    withEngine8(predates(9, this.#env), () => {
+    withEngine8(predates(RULES.refusesUnsupportedSql, this.#env), () => {
       this.#onInput(input);
       this.#listener.settle();
       this.#report();

@@ -46,7 +46,7 @@ import { endCaching, type Readers, Tracking } from "./tracking.ts";
 export interface ExecutorHost {
   readonly release: string;
   /** Engine versions up to 9 serve blocked pops in the order in which their clients connected. */
-  readonly isEngine9: boolean;
+  readonly popsInConnectionOrder: boolean;
   rng(): Rng;
   readonly options: RedisOptions;
   readonly emit: ((event: RedisEvent) => void) | null;
@@ -473,7 +473,7 @@ export class Executor {
       // The key had already expired at WATCH, so its removal is not a change.
       else session.watched = session.watched.map((one) => (one === found ? { ...one, wasExpired: false } : one));
     }
-    if (!this.#host.isEngine9) this.#ready.set(`${db} ${key}`, { db, key });
+    if (!this.#host.popsInConnectionOrder) this.#ready.set(`${db} ${key}`, { db, key });
     if (this.#host.emit !== null) this.#changed.set(`${db} ${key}`, { db, key });
   }
 
@@ -505,7 +505,7 @@ export class Executor {
    */
   #serveBlocked(): void {
     if (this.#host.isReplica()) return this.#ready.clear();
-    if (this.#host.isEngine9) return this.#serveInConnectionOrder();
+    if (this.#host.popsInConnectionOrder) return this.#serveInConnectionOrder();
     const served: RedisSession[] = [];
     for (const [id, { db, key }] of this.#ready) {
       this.#ready.delete(id);

@@ -13,19 +13,12 @@
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import {
-  type ConnectionId,
-  type DiskFile,
-  type Env,
-  type Out,
-  predates,
-  type Process,
-  type ProcessInput,
-  type Stamp,
-} from "../../../sim/process.ts";
+import { predates } from "../../../sim/engine-rules.ts";
+import type { ConnectionId, DiskFile, Env, Out, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
 import { arrayToBytes, bytesToArray, lower } from "./bytes.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint, type RedisTicket } from "./client.ts";
 import type { RedisPeer } from "./config.ts";
+import { RULES } from "./engine-rules.ts";
 import type { SentinelEvent } from "./events.ts";
 import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
 import { array, bulk, bulks, error, int, NIL_ARRAY, type RedisReply, status } from "./reply.ts";
@@ -208,14 +201,15 @@ export class Sentinel implements Process {
     if (event.type === "connected") return void this.#conn(server).call(["INFO", "replication"], this.#now);
     if (promoting?.server === server && "ticket" in event && event.ticket === promoting.ticket) {
       if (event.type !== "reply" || event.reply.type !== "status") this.#state.promoting = null;
-      else if (predates(13, this.#env)) this.#switchTo(server);
+      else if (predates(RULES.savesPrimary, this.#env)) this.#switchTo(server);
       else this.#savePrimary(server);
       return;
     }
     if (event.type !== "reply" || event.reply.type !== "bulk") return;
     const seen = readInfo(event.reply.value, this.#now);
     // A promoted server restarts as a replica. Like Redis Sentinel, treat a primary that reports that role as down.
-    if (server === this.#state.primary && seen.role === "slave" && !predates(9, this.#env)) return;
+    if (server === this.#state.primary && seen.role === "slave" && !predates(RULES.seesDemotedPrimaryAsDown, this.#env))
+      return;
     if (this.#seen(server).down) this.#emit?.({ type: "sentinel-up", server });
     this.#state.seen.set(server, seen);
     this.#reconfigureReplica(server, seen);
@@ -226,7 +220,7 @@ export class Sentinel implements Process {
     const { primary, promoting } = this.#state;
     if (server === primary || promoting !== null || this.#seen(primary).down) return;
     // A sentinel that has just restarted does not know yet whether its primary is still there.
-    if (this.#seen(primary).role !== "master" && !predates(13, this.#env)) return;
+    if (this.#seen(primary).role !== "master" && !predates(RULES.confirmsPrimaryFirst, this.#env)) return;
     const { host, port } = this.#peer(primary);
     const isRight = role === "slave" && follows?.host === host && follows.port === port;
     if (!isRight) this.#conn(server).call(["REPLICAOF", host, String(port)], this.#now);
@@ -252,7 +246,9 @@ export class Sentinel implements Process {
       .filter(([server, { down }]) => server !== this.#state.primary && !down && this.#conn(server).isOpen)
       .sort(([, a], [, b]) => b.offset - a.offset);
     const replica = candidates.find(([, { role }]) => role === "slave");
-    const fallback = predates(13, this.#env) ? undefined : candidates.find(([, { role }]) => role === "master");
+    const fallback = predates(RULES.fallsBackToOtherPrimary, this.#env)
+      ? undefined
+      : candidates.find(([, { role }]) => role === "master");
     const best = replica ?? fallback;
     if (best === undefined) {
       if (!this.#state.gaveUp) this.#emit?.({ type: "sentinel-gave-up", why: "no-replica" });

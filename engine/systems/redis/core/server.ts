@@ -8,15 +8,8 @@ import { present } from "../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import {
-  type ConnectionId,
-  type Env,
-  type Out,
-  predates,
-  type Process,
-  type ProcessInput,
-  type Stamp,
-} from "../../../sim/process.ts";
+import { predates } from "../../../sim/engine-rules.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
 import { AppendOnlyFile, type FileCheckpoint } from "./append-only-file.ts";
 import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
@@ -30,6 +23,7 @@ import {
   NOTHING_WRITTEN,
   syncedOffset,
 } from "./durability.ts";
+import { RULES } from "./engine-rules.ts";
 import type { RedisEvent, RoleReason } from "./events.ts";
 import { Executor, type ExecutorCheckpoint } from "./executor.ts";
 import { RedisOptions } from "./options.ts";
@@ -132,7 +126,7 @@ export class RedisServer implements Process, RedisServerView {
     this.options.read(config.options);
     this.executor = new Executor({
       release: this.release,
-      isEngine9: predates(10, env),
+      popsInConnectionOrder: predates(RULES.servesPopsInBlockingOrder, env),
       options: this.options,
       emit: this.#emit,
       rng: () => this.#rng,

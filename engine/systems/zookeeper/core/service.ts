@@ -5,9 +5,11 @@ import type { NodeId } from "../../../raft/types.ts";
 import type { LogCommand } from "../../../replica/command.ts";
 import type { AppliedEntry, Service, ServiceHost } from "../../../replica/service.ts";
 import type { ProcessId } from "../../../sim/command.ts";
-import { type ConnectionId, type Env, predates, type Stamp } from "../../../sim/process.ts";
+import { predates } from "../../../sim/engine-rules.ts";
+import type { ConnectionId, Env, Stamp } from "../../../sim/process.ts";
 import { nearest } from "../../../sim/timers.ts";
 import type { ToServer } from "./api.ts";
+import { RULES } from "./engine-rules.ts";
 import type { MachineCheckpoint } from "./machine.ts";
 import { type ServerCheckpoint, type ZkPeerMessage, type ZooKeeperConfig, ZooKeeperServer } from "./server.ts";
 
@@ -26,7 +28,7 @@ export class ZooKeeperService implements Service {
   readonly #forwardsWhenDeposed: boolean;
 
   constructor(env: Pick<Env, "id" | "engine">, config: ZooKeeperConfig) {
-    this.#forwardsWhenDeposed = predates(13, env);
+    this.#forwardsWhenDeposed = predates(RULES.dropsDeposedProposals, env);
     const running = (): ServiceHost => present(this.#host, "a service is started before it is asked");
     this.#server = new ZooKeeperServer(env.id, config, {
       propose: (command) => void running().propose(command),

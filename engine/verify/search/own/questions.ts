@@ -84,11 +84,18 @@ export function doubtAbout(
   drafted: () => Drafted | Untested,
 ): Doubt | undefined {
   if ("untested" in measured) return refusalOf(driver, measured);
+  const { lab } = measured;
+  const doubtOf = (question: string): Doubt => ({ untested: `${question} ${HOW_TO_ANSWER}`, line: 0, draft: driver });
+  const questionFromRun = (): string | undefined =>
+    questionAbout(registry, withSource(lab, { isTerse: true }), drafted);
+
   const open = openPointsIn(driver);
-  const isBeside = open.every(isBesideMistakes);
-  const own = isBeside ? questionAbout(registry, withSource(measured.lab, { isTerse: true }), drafted) : undefined;
-  const question = open.join(" ") || own;
-  if (question === undefined) return undefined;
-  const tentative = isBeside && own === undefined && { tentative: measured.lab };
-  return { untested: `${question} ${HOW_TO_ANSWER}`, line: 0, draft: driver, ...tentative };
+  if (open.length === 0) {
+    const question = questionFromRun();
+    return question === undefined ? undefined : doubtOf(question);
+  }
+  // The module can be searched meanwhile, if no open point can cause a mistake and its run raises no other question.
+  const canSearch = open.every(isBesideMistakes) && questionFromRun() === undefined;
+  const doubt = doubtOf(open.join(" "));
+  return canSearch ? { ...doubt, tentative: lab } : doubt;
 }

@@ -30,33 +30,57 @@ const TWO_OFFERS_FROM = { usual: 1400, afterLuck: 1340, staleLeader: 1200 };
 /** Below this width, the bar has smaller buttons, and an offer takes the place of the list of branches. */
 export const AMPLE_FROM = ALL_FROM.playing;
 
+type PlacedTools = Record<"row" | "menu", Tool[]>;
+
 /** The row does not depend on the moment, so no fault moves a button. */
-export function placeTools(needs: ToolNeeds): Record<"row" | "menu", Tool[]> {
-  const { width, isStepping, hasLock, hasTerminals, isEmbed, hasOwnRow } = needs;
-  if (needs.hasRegister) {
-    const tools: Tool[] = ["write", "crash", "partition", "read"];
-    const count = hasOwnRow || width >= THREE_FROM.register ? 3 : 2;
-    return { row: tools.slice(0, count), menu: tools.slice(count) };
-  }
-  const faults: Tool[] = [
-    ...(needs.isLeaderless ? [] : (["crash"] as const)),
-    ...(hasLock ? (["pause"] as const) : []),
-    "partition",
-  ];
-  const hasOnlyFaults = hasTerminals === true || needs.isPlain === true;
-  const steps: Tool[] = isStepping ? ["stepBack", "stepThrough", "code"] : ["stepThrough"];
-  const usual = hasOnlyFaults ? faults : [...faults, ...steps];
-  const isWide = (hasOwnRow === true && !isStepping) || width >= ALL_FROM[isStepping ? "stepping" : "playing"];
-  const isSlim = !isStepping && width >= PHONE_BELOW && width < (isEmbed ? TWO_FROM.embed : TWO_FROM.page);
-  const urgent: Tool[] = ["crash", isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
-  const kept = urgent
-    .filter((tool) => usual.includes(tool))
-    .slice(0, isSlim ? 1 : hasOwnRow || width >= THREE_FROM.stack ? 3 : 2);
+export function placeTools(needs: ToolNeeds): PlacedTools {
+  if (needs.hasRegister) return registerTools(needs);
+  const faults = faultsOf(needs);
+  const faultsInRow = rowOf(faults, needs);
   // A plain view has many controls of its own.
-  const isTucked = (tool: Tool): boolean => needs.isPlain === true && tool === "partition";
-  const row = usual.filter((tool) => (isWide || kept.includes(tool)) && !isTucked(tool));
-  const all = new Set<Tool>(hasOnlyFaults ? usual : [...usual, "code"]);
-  return { row, menu: [...all].filter((tool) => !row.includes(tool)) };
+  if (needs.isPlain)
+    return withMenu(
+      faultsInRow.filter((tool) => tool !== "partition"),
+      faults,
+    );
+  if (needs.hasTerminals) return withMenu(faultsInRow, faults);
+  if (!needs.isStepping) return withMenu(rowOf([...faults, "stepThrough"], needs), [...faults, "stepThrough", "code"]);
+  const tools: Tool[] = [...faults, "stepBack", "stepThrough", "code"];
+  return withMenu(rowOf(tools, needs), tools);
+}
+
+function registerTools({ width, hasOwnRow }: ToolNeeds): PlacedTools {
+  const tools: Tool[] = ["write", "crash", "partition", "read"];
+  return withMenu(tools.slice(0, hasOwnRow || width >= THREE_FROM.register ? 3 : 2), tools);
+}
+
+function faultsOf({ isLeaderless, hasLock }: ToolNeeds): Tool[] {
+  return [...(isLeaderless ? [] : (["crash"] as const)), ...(hasLock ? (["pause"] as const) : []), "partition"];
+}
+
+const withMenu = (row: Tool[], all: readonly Tool[]): PlacedTools => ({
+  row,
+  menu: all.filter((tool) => !row.includes(tool)),
+});
+
+/** The tools that have room, in their order. */
+function rowOf(tools: Tool[], needs: ToolNeeds): Tool[] {
+  const places = needs.isStepping ? placesWhileStepping(needs) : placesWhilePlaying(needs);
+  if (places === "all") return tools;
+  const urgent: Tool[] = ["crash", needs.isStepping ? "stepBack" : "stepThrough", "pause", "partition"];
+  const kept = urgent.filter((tool) => tools.includes(tool)).slice(0, places);
+  return tools.filter((tool) => kept.includes(tool));
+}
+
+function placesWhilePlaying({ width, hasOwnRow, isEmbed }: ToolNeeds): number | "all" {
+  if (hasOwnRow || width >= ALL_FROM.playing) return "all";
+  if (width >= THREE_FROM.stack) return 3;
+  return width >= PHONE_BELOW && width < TWO_FROM[isEmbed ? "embed" : "page"] ? 1 : 2;
+}
+
+function placesWhileStepping({ width, hasOwnRow }: ToolNeeds): number | "all" {
+  if (width >= ALL_FROM.stepping) return "all";
+  return hasOwnRow || width >= THREE_FROM.stack ? 3 : 2;
 }
 
 /** The next step towards a lost update, the crash before the copy, a write to a stale leader, or a repair by its place. */

@@ -2,8 +2,8 @@
 import type { Note } from "../lesson/notes.ts";
 import type { CardContent } from "../../scene/card-content.ts";
 import { beliefOf, type CardFace, cardLook, stampOf } from "../../faces/card.ts";
-import { type Box, clamp } from "../../marks/geometry.ts";
-import { blend, plate } from "../../marks/marks.ts";
+import { type Box, clamp, type Point } from "../../marks/geometry.ts";
+import { blend, type Figure, type Mark, type Paint, plate } from "../../marks/marks.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { badge, column, figure, type Piece, place, placeIn, row, sign } from "../../marks/pieces.ts";
 import type { SceneContent } from "../../scene-content.ts";
@@ -22,45 +22,53 @@ export interface CardFacts {
 /** A card of this size has the scale 1, to which the sizes below belong. */
 const USUAL = { width: 370, height: 116 };
 const SCALE = { least: 0.56, most: 1.6 };
-/** A narrower card has its sentence under its letter, and its number beside the letter. */
 const WIDE_FROM = 196;
 const SIZES = { inset: 15, letter: 42, says: 27, note: 18, largeNote: 21, row: 24, number: 24, stamp: 17 };
 const NOTE_ROW_MIN = 15;
 
-export function foldedCard(scene: SceneContent, client: CardContent, box: Box, facts: CardFacts): CardFace {
-  const { name, hasPadlock, isIdle, card } = client;
-  const belief = beliefOf(client);
-  const hue = belief === false ? "danger" : "keeping";
-  const isWide = box.width >= WIDE_FROM;
-  const scale = clamp(Math.min(box.width / USUAL.width, box.height / USUAL.height), SCALE.least, SCALE.most);
-  const inset = isWide ? SIZES.inset * scale : 6;
-  const side = Math.max(24, SIZES.letter * scale);
-  const square = { x: box.x + inset, y: box.y + 0.7 * inset, width: side, height: side };
-  const y = square.y + side / 2;
-  const right = box.x + box.width - inset;
-  const padlock = hasPadlock ? figure(sign("lock", 0.62 * side, hue), { x: square.x + side + 5 * scale, y }) : null;
-  const afterLetter = square.x + side + (padlock ? padlock.box.width + 5 * scale : 0) + 8 * scale;
+/** The first line of a card: its letter, and its padlock if it has one. */
+interface Head {
+  readonly scale: number;
+  readonly inset: number;
+  readonly square: Box;
+  readonly padlock: Figure | null;
+  /** The middle of the line. */
+  readonly y: number;
+  /** The free part of the line. */
+  readonly left: number;
+  readonly right: number;
+}
 
-  const saysAt = isWide ? { x: afterLetter, y } : { x: square.x, y: square.y + side + 10 };
-  const saysType = typeOf(isWide ? SIZES.says * scale : box.width >= 140 ? 17 : 14, belief === undefined ? 500 : 700);
+/** Where a form of the card has its parts. */
+interface Body {
+  readonly head: Head;
+  readonly says: Point & { readonly size: number };
+  /** Null if the card has no number, or no room for it. */
+  readonly number: readonly Mark[] | null;
+  /** The box of the notes, and the width that they may take of it. */
+  readonly lower: Box;
+  readonly noteRoom: number;
+}
+
+const hueOf = (client: CardContent): Paint => (beliefOf(client) === false ? "danger" : "keeping");
+const stampSizeAt = (scale: number): number => Math.max(SIZE_MIN, Math.round(SIZES.stamp * scale));
+
+export function foldedCard(scene: SceneContent, client: CardContent, box: Box, facts: CardFacts): CardFace {
+  const { name, isIdle, card } = client;
+  const belief = beliefOf(client);
+  const scale = clamp(Math.min(box.width / USUAL.width, box.height / USUAL.height), SCALE.least, SCALE.most);
+  const body = (box.width >= WIDE_FROM ? wideBody : narrowBody)(scene, client, box, facts, scale);
+  const { head, number, lower, noteRoom } = body;
+  const { square } = head;
   const says = say(
     scene,
     isIdle ? [...client.says, "…"] : client.says,
-    saysType,
+    typeOf(body.says.size, belief === undefined ? 500 : 700),
     isIdle || card.isDown ? "ink-3" : "ink",
-    right - saysAt.x,
+    head.right - body.says.x,
   );
 
-  const stampSize = Math.max(SIZE_MIN, Math.round(SIZES.stamp * scale));
-  const top = isWide ? square.y + side + 2 * scale : saysAt.y + 8;
-  const bottom = box.y + box.height - (client.stamp ? 0.875 * stampSize - 2 : 0.3 * inset + 1);
-  const lower = { x: square.x, y: top, width: right - square.x, height: bottom - top };
   const rows = Math.floor(lower.height / Math.max(NOTE_ROW_MIN, SIZES.row * scale * 0.9));
-
-  const number = isWide
-    ? numberOf(scene, facts, scale, { width: 0.45 * lower.width, height: lower.height })
-    : numberOf(scene, facts, scale, { width: right - afterLetter + 3, height: side });
-  const noteRoom = lower.width - (isWide && number ? number.width + 8 : 0);
   const notes = inRows(scene, [...(number ? [] : numberNote(facts)), ...facts.notes], rows, noteRoom);
   // Where no note has room, a fault or a comparison becomes the stamp.
   const urgent = rows > 0 ? undefined : facts.notes.find(({ paint, isLarge }) => isLarge || paint === "danger-ink");
@@ -78,14 +86,20 @@ export function foldedCard(scene: SceneContent, client: CardContent, box: Box, f
     letter: {
       box: square,
       marks: [
-        plate(square, { radius: 0.28 * side, fill: belief === undefined ? blend("ink", "5%", "raised") : hue }),
-        ...placeIn(say(scene, [name], typeOf(0.6 * side, 700), belief === undefined ? "ink" : "on-strong"), square),
+        plate(square, {
+          radius: 0.28 * square.width,
+          fill: belief === undefined ? blend("ink", "5%", "raised") : hueOf(client),
+        }),
+        ...placeIn(
+          say(scene, [name], typeOf(0.6 * square.width, 700), belief === undefined ? "ink" : "on-strong"),
+          square,
+        ),
       ],
     },
-    padlock,
-    facts: { marks: isWide ? placeIn(number, lower, "end") : place(number, { x: right, y }, "end") },
+    padlock: head.padlock,
+    facts: { marks: number ?? [] },
     menu: null,
-    says: { marks: place(says, saysAt) },
+    says: { marks: place(says, body.says) },
     footer: {
       marks: placeIn(
         column(0, ...notes.map((note) => notePiece(scene, note, noteSize(note), noteRoom))),
@@ -93,8 +107,49 @@ export function foldedCard(scene: SceneContent, client: CardContent, box: Box, f
         "start",
       ),
     },
-    stamp: { marks: stamp ? stampOf(scene, stamp, stampSize, box) : [] },
+    stamp: { marks: stamp ? stampOf(scene, stamp, stampSizeAt(scale), box) : [] },
   };
+}
+
+/** The sentence stands beside the letter, and the number beside the notes. */
+function wideBody(scene: SceneContent, client: CardContent, box: Box, facts: CardFacts, scale: number): Body {
+  const head = headOf(client, box, scale, SIZES.inset * scale);
+  const lower = lowerOf(client, box, head, head.square.y + head.square.height + 2 * scale);
+  const number = numberOf(scene, facts, scale, { width: 0.45 * lower.width, height: lower.height });
+  return {
+    head,
+    says: { x: head.left, y: head.y, size: SIZES.says * scale },
+    number: number && placeIn(number, lower, "end"),
+    lower,
+    noteRoom: lower.width - (number ? number.width + 8 : 0),
+  };
+}
+
+/** The number stands beside the letter, and the sentence under both. */
+function narrowBody(scene: SceneContent, client: CardContent, box: Box, facts: CardFacts, scale: number): Body {
+  const head = headOf(client, box, scale, 6);
+  const { square, left, right, y } = head;
+  const says = { x: square.x, y: square.y + square.height + 10, size: box.width >= 140 ? 17 : 14 };
+  const lower = lowerOf(client, box, head, says.y + 8);
+  const number = numberOf(scene, facts, scale, { width: right - left + 3, height: square.height });
+  return { head, says, number: number && place(number, { x: right, y }, "end"), lower, noteRoom: lower.width };
+}
+
+function headOf(client: CardContent, box: Box, scale: number, inset: number): Head {
+  const side = Math.max(24, SIZES.letter * scale);
+  const square = { x: box.x + inset, y: box.y + 0.7 * inset, width: side, height: side };
+  const y = square.y + side / 2;
+  const padlock = client.hasPadlock
+    ? figure(sign("lock", 0.62 * side, hueOf(client)), { x: square.x + side + 5 * scale, y })
+    : null;
+  const left = square.x + side + (padlock ? padlock.box.width + 5 * scale : 0) + 8 * scale;
+  return { scale, inset, square, padlock, y, left, right: box.x + box.width - inset };
+}
+
+/** From `top` to the stamp, or to the card's lower edge. */
+function lowerOf({ stamp }: CardContent, box: Box, { scale, inset, square, right }: Head, top: number): Box {
+  const bottom = box.y + box.height - (stamp ? 0.875 * stampSizeAt(scale) - 2 : 0.3 * inset + 1);
+  return { x: square.x, y: top, width: right - square.x, height: bottom - top };
 }
 
 /** The notes that have a row. A note that is too long takes two rows, if it has halves, before it gives one up. */

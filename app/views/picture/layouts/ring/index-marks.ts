@@ -6,7 +6,7 @@ import { type Piece, place, row, words } from "../../marks/pieces.ts";
 import { laneAt } from "../../scene/routes.ts";
 import type { SceneContent } from "../../scene-content.ts";
 import type { Type } from "../../marks/text-fit.ts";
-import { type RegisterLayout, sizeAt } from "./layout.ts";
+import { type RegisterLayout, sizeAt } from "./measures.ts";
 
 export type FollowerIndex = "match" | "next";
 export type IndexValue = readonly [name: FollowerIndex, index: number];

@@ -1,6 +1,7 @@
 /** The layouts of a lesson on Raft: the ring alone, beside its logs, or in a narrow room above them. */
 import { type Box, clamp } from "../../marks/geometry.ts";
 import { PHONE_BELOW, type Room } from "../../scene/layout.ts";
+import { registerLayout } from "./layout.ts";
 import {
   CARD_HEIGHT,
   cardsIn,
@@ -9,13 +10,12 @@ import {
   LINE,
   PITCH,
   type RegisterLayout,
-  registerLayout,
   ROW_NAME,
   rowsOf,
   sizeAt,
   TAIL,
   TOP,
-} from "./layout.ts";
+} from "./measures.ts";
 import { ringIn, type RingShape } from "./ring.ts";
 
 export interface LessonCounts {

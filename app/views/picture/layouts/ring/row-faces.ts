@@ -12,7 +12,7 @@ import { laneAt } from "../../scene/routes.ts";
 import type { SceneContent } from "../../scene-content.ts";
 import type { Type, Wordings } from "../../marks/text-fit.ts";
 import { type FollowerIndex, indexKey, indexSigns, type IndexValue, inFields } from "./index-marks.ts";
-import { type RegisterLayout, ROW_NAME, sizeAt } from "./layout.ts";
+import { type RegisterLayout, ROW_NAME, sizeAt } from "./measures.ts";
 import { REGISTER_MESSAGES } from "../../systems/register/messages.ts";
 
 const SMALL: Type = { size: 13 };

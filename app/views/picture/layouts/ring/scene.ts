@@ -14,7 +14,7 @@ import { type Faces, type RaftFaces, type Scene, withRaft } from "../../scene.ts
 import type { Ruler, Type } from "../../marks/text-fit.ts";
 import { type ClientFace, clientFace } from "./client-face.ts";
 import { BOTH_INDEXES } from "./index-marks.ts";
-import type { RegisterCounts, RegisterLayout } from "./layout.ts";
+import type { RegisterCounts, RegisterLayout } from "./measures.ts";
 import type { TallyFace } from "./tally.ts";
 import { REGISTER_MESSAGES } from "../../systems/register/messages.ts";
 import { labelled, sideMarks, withoutCrossings, withRingNotes } from "./ring-faces.ts";

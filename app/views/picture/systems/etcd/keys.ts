@@ -17,13 +17,16 @@ import { STACK_MESSAGES } from "../../model/messages.ts";
 import { latestLeader } from "./member-store.ts";
 import { namingOf } from "./naming.ts";
 
+type StoredKey = KeyChange & { readonly id: string };
+type Place = Pick<QueuePlace, "client" | "order" | "watches" | "remark" | "expiresAt" | "span">;
+
 /** One member's store. */
 export interface KeyFacts {
-  readonly keys: readonly (KeyChange & { readonly id: string })[];
+  readonly keys: readonly StoredKey[];
   readonly leases: EtcdView["leases"];
   readonly entries: readonly EntryView[];
   /** The lock's queue in the newest store. Null if the keys are not a lock's. */
-  readonly queue: readonly Pick<QueuePlace, "client" | "order" | "watches" | "remark" | "expiresAt" | "span">[] | null;
+  readonly queue: readonly Place[] | null;
   readonly isBehind: boolean;
   readonly hasLeader: boolean;
 }
@@ -34,41 +37,76 @@ export function storeFacts({ keys, leases, entries }: EtcdView): Pick<KeyFacts, 
   return { keys: latest, leases, entries: [...entries.values()] };
 }
 
+/** The facts of a store that has a lock, of which only the lock's keys are shown. */
+type LockFacts = KeyFacts & { readonly queue: readonly Place[] };
+
 /** Oldest first. */
 export function keyModels(facts: KeyFacts, naming: Naming): KeyModel[] {
-  const messages = STACK_MESSAGES[naming.lang];
-  const { keys, leases, entries, queue, isBehind } = facts;
-  const isInQueue = (id: string): boolean => id.startsWith(`${naming.lock}/`);
-  const isObject = (id: string): boolean => id.startsWith("/registry/") && id.endsWith(`/${naming.lock}`);
+  const { queue } = facts;
+  const keys = facts.keys.toSorted((a, b) => a.createRevision - b.createRevision);
+  if (queue === null) return keys.map((key) => ({ ...cardOf(key, key.revision, facts, naming), value: key.value }));
+  const lock = { ...facts, queue };
+  const isQueued = ({ id }: StoredKey): boolean => id.startsWith(`${naming.lock}/`);
+  const isKubernetes = ({ id }: StoredKey): boolean => id.startsWith("/registry/") && id.endsWith(`/${naming.lock}`);
   return keys
-    .filter(({ id }) => queue === null || id === naming.lock || isInQueue(id) || isObject(id))
-    .toSorted((a, b) => a.createRevision - b.createRevision)
-    .map((key, i): KeyModel => {
-      const { id, lease, createRevision } = key;
-      const place = queue?.find(({ order }) => (isObject(id) ? !isBehind : order === createRevision));
-      const isRanked = queue !== null && isInQueue(id);
-      // A member that is behind may still have a former holder's key first. Its store then shows no holder.
-      const isStillQueued = isBehind && isRanked && i > 0;
-      const holds = place !== undefined && place === queue?.[0] && !isStillQueued;
-      const owner = ownerOfKey(key, leases) ?? place?.client ?? null;
-      const revision = isRanked ? createRevision : key.revision;
-      const heldBy = holds && owner !== null ? messages.heldBy(naming.nameOf(owner)) : "";
-      const ownLease = isObject(id) && place ? ({ id: null, countdown: place, status: "elsewhere" } as const) : null;
-      return {
-        id,
-        name: keyName({ owner, lease, keys: [id] }, naming),
-        owner,
-        isOwners: namesakeOf({ owner, lease, keys: [id] }, naming) !== null,
-        rank: isRanked ? (holds ? messages.holder : messages.place(i + 1)) : heldBy,
-        value: queue === null ? key.value : null,
-        holds,
-        isOrphan: place?.remark === "orphaned",
-        watches: place?.watches ?? null,
-        order: revision,
-        entry: entries.findLast((entry) => entry.revision === revision)?.index,
-        lease: lease === null ? ownLease : leaseModel(lease, leases.get(lease), facts.hasLeader),
-      };
+    .filter((key) => key.id === naming.lock || isQueued(key) || isKubernetes(key))
+    .map((key, position) => {
+      if (isKubernetes(key)) return kubernetesLeaseCard(key, lock, naming);
+      return isQueued(key)
+        ? queuedCard(key, position, lock, naming)
+        : singleCard(key, placeOf(key, lock), lock, naming);
     });
+}
+
+const placeOf = (key: StoredKey, { queue }: LockFacts): Place | undefined =>
+  queue.find(({ order }) => order === key.createRevision);
+
+/** One of the keys under the lock's prefix, which stand in line by their creation. */
+function queuedCard(key: StoredKey, position: number, facts: LockFacts, naming: Naming): KeyModel {
+  const messages = STACK_MESSAGES[naming.lang];
+  const place = placeOf(key, facts);
+  // A member that is behind may still have a former holder's key first. Its store then shows no holder.
+  const isStillQueued = facts.isBehind && position > 0;
+  const holds = place !== undefined && place === facts.queue[0] && !isStillQueued;
+  const rank = holds ? messages.holder : messages.place(position + 1);
+  return { ...cardOf(key, key.createRevision, facts, naming, place), holds, rank };
+}
+
+/** The only key of its lock. */
+function singleCard(key: StoredKey, place: Place | undefined, facts: LockFacts, naming: Naming): KeyModel {
+  const card = cardOf(key, key.revision, facts, naming, place);
+  const holds = place !== undefined && place === facts.queue[0];
+  const rank = holds && card.owner !== null ? STACK_MESSAGES[naming.lang].heldBy(naming.nameOf(card.owner)) : "";
+  return { ...card, holds, rank };
+}
+
+/** A Lease object outlives its holders, so only the newest store tells whose it is. It has its own expiry. */
+function kubernetesLeaseCard(key: StoredKey, facts: LockFacts, naming: Naming): KeyModel {
+  const place = facts.isBehind ? undefined : facts.queue[0];
+  const card = singleCard(key, place, facts, naming);
+  if (card.lease !== null || place === undefined) return card;
+  return { ...card, lease: { id: null, countdown: place, status: "elsewhere" } };
+}
+
+/** @param order the revision whose log entry the card is linked to */
+function cardOf(key: StoredKey, order: number, facts: KeyFacts, naming: Naming, place?: Place): KeyModel {
+  const { id, lease } = key;
+  const owner = ownerOfKey(key, facts.leases) ?? place?.client ?? null;
+  const subject = { owner, lease, keys: [id] };
+  return {
+    id,
+    name: keyName(subject, naming),
+    owner,
+    isOwners: namesakeOf(subject, naming) !== null,
+    rank: "",
+    value: null,
+    holds: false,
+    isOrphan: place?.remark === "orphaned",
+    watches: place?.watches ?? null,
+    order,
+    entry: facts.entries.findLast((entry) => entry.revision === order)?.index,
+    lease: lease === null ? null : leaseModel(lease, facts.leases.get(lease), facts.hasLeader),
+  };
 }
 
 export function leaseModel(id: string, lease: LeaseView | undefined, hasLeader: boolean): LeaseModel {

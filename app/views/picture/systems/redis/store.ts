@@ -5,6 +5,7 @@ import {
   type Micros,
   MS,
   type ProcessId,
+  type QueuePlace,
   readingOf,
   type RedisWrite,
   SECOND,
@@ -17,6 +18,7 @@ import { NAMED_MAX } from "../../../stage/lock/card-model.ts";
 import { letterOf } from "../../model/client-model.ts";
 import { STACK_MESSAGES } from "../../model/messages.ts";
 import { EMPTY_STORE, type KeyContent } from "../../model/content.ts";
+import type { LeaseModel } from "../../model/key-model.ts";
 import { asDeleted, leaseContent } from "../../scene/key-content.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import type { ShownStore } from "../../model/stack-model.ts";
@@ -39,6 +41,21 @@ const clockOf = (view: Mirror, id: ProcessId, lang: Lang): string =>
 /** Each holder's value gets a card of its own. */
 export const keyIdOf = ({ key, value }: RedisWrite): string => `${key} = ${value}`;
 
+/** Null if the holder's key has no TTL. */
+function holdersExpiry(place: QueuePlace): LeaseModel | null {
+  return place.expiresAt === null ? null : { id: null, countdown: place, status: "elsewhere" };
+}
+
+/**
+ * The expiry of a value that gives nobody the lock. It is over, unless it is a timestamp in the future: a client that
+ * loses the race for an expired timestamp overwrites the value, but does not get the lock.
+ */
+function strayExpiry(write: RedisWrite, now: Micros): LeaseModel {
+  const deadline = deadlineIn(write.value);
+  if (deadline === null || deadline <= now) return { id: null, countdown: null, status: "revoking" };
+  return { id: null, countdown: { expiresAt: deadline, span: deadline - write.at }, status: "elsewhere" };
+}
+
 export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyContent {
   const messages = REDIS_MESSAGES[lang];
   const stack = STACK_MESSAGES[lang];
@@ -48,14 +65,7 @@ export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyConten
   const place = view.lab?.queue.find(({ identity }) => identity === value);
   const deadline = deadlineIn(value);
   const setting = writesOn(view, primaryOf(view)).find((one) => one.value === value && one.effect === "set");
-  // A client that loses the race for an expired timestamp overwrites the value, but does not get the lock.
-  const countdown =
-    place ?? (deadline !== null && deadline > view.at ? { expiresAt: deadline, span: deadline - write.at } : null);
-  const lease = leaseContent(
-    countdown?.expiresAt === null ? null : { id: null, countdown, status: countdown ? "elsewhere" : "revoking" },
-    view.at,
-    lang,
-  );
+  const lease = leaseContent(place ? holdersExpiry(place) : strayExpiry(write, view.at), view.at, lang);
   const words =
     deadline === null || owner === null
       ? {

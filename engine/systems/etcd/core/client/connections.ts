@@ -5,9 +5,11 @@
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
-import { type ConnectionId, type Env, type Out, predates } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { ConnectionId, Env, Out } from "../../../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { ClientFrame } from "../api/methods.ts";
+import { RULES } from "../engine-rules.ts";
 import type { EtcdClientConfig } from "./config.ts";
 import type { ChannelEvent, ConnectionLoss } from "./events.ts";
 import { CONNECTION_LOST, PING_UNANSWERED } from "./policy.ts";
@@ -148,7 +150,7 @@ export class Connections {
 
   /** The member's kernel accepted the connection. gRPC sends no call before the server's first frame (`onReady`). */
   onConnect(id: ConnectionId): void {
-    if (predates(9, this.#env)) this.onReady(id);
+    if (predates(RULES.sendsFirstFrame, this.#env)) this.onReady(id);
   }
 
   onReady(id: ConnectionId): void {

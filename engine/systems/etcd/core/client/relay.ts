@@ -6,12 +6,14 @@
 import { MalformedBytes } from "../../../../base/bytes.ts";
 import type { ProcessId } from "../../../../sim/command.ts";
 import type { OutsideInput } from "../../../../sim/commands/outside.ts";
-import { type ConnectionId, type Env, predates, type Process, type ProcessInput } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { ConnectionId, Env, Process, ProcessInput } from "../../../../sim/process.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
 import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
 import { namedLease } from "../api/named-lease.ts";
 import { decode } from "../api/proto.ts";
+import { RULES } from "../engine-rules.ts";
 import { type Holdback, Holdbacks } from "./holdbacks.ts";
 import { CallFaults, type CallFaultsState } from "./call-faults.ts";
 
@@ -75,7 +77,7 @@ export class Relay implements Process {
     else if (input.type === "received") this.#onFrame(numberOf(input.connection), input.data as ServerFrame);
     else if (input.type === "closed") this.#onClose(numberOf(input.connection));
     // Only a member's first frame shows that it is serving. In engine version 8, members send none unprompted.
-    else if (input.type === "connected" && predates(9, this.#env))
+    else if (input.type === "connected" && predates(RULES.sendsFirstFrame, this.#env))
       this.#transmit(numberOf(input.connection), { type: "ping" });
   }
 

@@ -3,7 +3,8 @@
  * and a linearizable read waits for a ReadIndex round, in which the leader confirms its commit index with a quorum.
  */
 import { unreachable } from "../../../../base/assert.ts";
-import { predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { Stamp } from "../../../../sim/process.ts";
 import * as check from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_LEASE } from "../api/ids.ts";
@@ -17,6 +18,7 @@ import {
   type UnaryMethod,
 } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
+import { RULES } from "../engine-rules.ts";
 import { type Caller, isFailure, type MemberCore, nameOf } from "./core.ts";
 import { badTarget, downgradeOf, NO_DOWNGRADES } from "./downgrade.ts";
 import { checkAccess } from "./guards.ts";
@@ -115,7 +117,7 @@ export class CallRouter {
   #earlyError(method: UnaryMethod, metadata: GrpcMetadata, body: object): EtcdError | null {
     const { isLearner, leader } = this.#core;
     // Health probes bypass gRPC's interceptors.
-    if (isLearner && (metadata.token !== PROBE_TOKEN || predates(9, this.#core))) {
+    if (isLearner && (metadata.token !== PROBE_TOKEN || predates(RULES.probesBypassInterceptors, this.#core))) {
       const local = method === "KV/Range" && (body as m.RangeRequest).serializable;
       if (!local && method !== "Maintenance/Status") return notForLearner(this.#core);
     }

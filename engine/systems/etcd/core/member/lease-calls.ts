@@ -3,12 +3,14 @@
  * (`leases.ts`).
  */
 import { mixString } from "../../../../base/hash.ts";
-import { predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { Stamp } from "../../../../sim/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { id64, type LeaseId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { GrpcMetadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
+import { RULES } from "../engine-rules.ts";
 import type { CallId } from "../events.ts";
 import { type Caller, isFailure, type IsGone, type MemberCore, nameOf } from "./core.ts";
 import { checkAccess } from "./guards.ts";
@@ -102,7 +104,7 @@ export class LeaseCalls {
     const core = this.#core;
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const { caller, metadata, question } = next;
-      const isStream = question.type === "renew" && !predates(9, core);
+      const isStream = question.type === "renew" && !predates(RULES.usesForwarder, core);
       const refused = this.#checkPermission(metadata, question);
       // etcd checks a renewal's permissions only once it knows a leader.
       if (refused !== null && !(isStream && core.leader === null)) return core.answer(caller, refused, stamp);

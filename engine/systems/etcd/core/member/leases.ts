@@ -8,11 +8,13 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { PeerStatus } from "../../../../raft/peer.ts";
-import { predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { Stamp } from "../../../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
+import { RULES } from "../engine-rules.ts";
 import { EXPIRY_CHECK_INTERVAL } from "../lease/lessor.ts";
 import { forwardRetryInterval, requestTimeout } from "./config.ts";
 import { type MemberCore, NO_METADATA, NOBODY, earlierTime } from "./core.ts";
@@ -142,7 +144,7 @@ export class LeaseService {
   ask(question: LeaseQuestion, stamp: Stamp, refusal: EtcdError | null = null): number | LeaseReply {
     const own = this.#isLeader ? this.#answer(question, stamp) : null;
     if (own !== null) return own;
-    if (!predates(9, this.#core)) {
+    if (!predates(RULES.usesForwarder, this.#core)) {
       const serial = this.#core.nextSerial();
       this.#forwarder.forward({ type: "lease-ask", serial, question }, stamp, refusal);
       return serial;
@@ -173,7 +175,7 @@ export class LeaseService {
       return;
     }
     // A null reply means that the peer is not the leader, so the request is retried later.
-    if (message.reply === null || (predates(9, this.#core) && !this.#forwards.delete(serial))) return;
+    if (message.reply === null || (predates(RULES.usesForwarder, this.#core) && !this.#forwards.delete(serial))) return;
     this.#onReply(serial, message.reply, stamp);
   }
 
@@ -236,7 +238,7 @@ export class LeaseService {
 
   #sendReply(to: NodeId, serial: number, reply: LeaseReply | null, stamp: Stamp): void {
     const message = { type: "lease-reply", serial, reply } satisfies LeaseMessage;
-    if (predates(9, this.#core)) this.#core.host.send(to, message);
+    if (predates(RULES.usesForwarder, this.#core)) this.#core.host.send(to, message);
     else this.#forwarder.reply(to, message, stamp);
   }
 

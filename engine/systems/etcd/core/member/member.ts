@@ -21,14 +21,16 @@ import type { LogCommand } from "../../../../replica/command.ts";
 import { Deduplicator } from "../../../../replica/deduplicator.ts";
 import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "../../../../replica/service.ts";
 import type { CommandOf, ProcessId } from "../../../../sim/command.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
 import type { LaunchFlags } from "../../../../sim/launch.ts";
-import { type ConnectionId, type Env, predates, type Stamp } from "../../../../sim/process.ts";
+import type { ConnectionId, Env, Stamp } from "../../../../sim/process.ts";
 import { running } from "../../../../sim/timers.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type LeaseId, type MemberId, NO_MEMBER } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { ClientFrame, GrpcMetadata, ServerFrame, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
+import { RULES } from "../engine-rules.ts";
 import type { EtcdEvent } from "../events.ts";
 import { BATCH_LIMIT } from "../mvcc/mvcc.ts";
 import { EtcdState } from "../state.ts";
@@ -99,7 +101,7 @@ export class EtcdMember implements Service, MemberCore {
   constructor(config: EtcdMemberConfig, { engine }: Pick<Env, "engine"> = {}) {
     this.config = config;
     if (engine !== undefined) this.engine = engine;
-    this.proposesAside = !predates(9, this);
+    this.proposesAside = !predates(RULES.proposesAside, this);
     const { release, quotaBytes, members } = config;
     this.state = new EtcdState({ release, quotaBytes, members, minLeaseTtl: minLeaseTtl(config) });
     const message = (caller: Caller, response: object): void => this.#streams.message(caller, response);
@@ -220,7 +222,7 @@ export class EtcdMember implements Service, MemberCore {
         );
       case "peer": {
         const reply = { type: "promote-reply", serial: caller.serial, response } as const;
-        return predates(9, this)
+        return predates(RULES.usesForwarder, this)
           ? this.host.send(caller.node, reply)
           : this.#forwarder.reply(caller.node, reply, stamp);
       }
@@ -288,7 +290,7 @@ export class EtcdMember implements Service, MemberCore {
     emitApplied(this, request, applied, outcome);
     if (ticket !== null) this.#proposals.onApplied(ticket, outcome.response, stamp);
     else this.#proposals.onForeignApplied(outcome.response, stamp);
-    if (clusterMemberAttrSet !== null && !predates(9, this)) {
+    if (clusterMemberAttrSet !== null && !predates(RULES.publishesAtEveryStart, this)) {
       // The member may have published its attributes under the ID of an earlier membership.
       this.#members.publish(stamp);
       this.#serveIfReady(stamp);
@@ -482,7 +484,7 @@ export class EtcdMember implements Service, MemberCore {
       case "expiry":
         return this.#leases.onTimer(stamp);
       case "forwards":
-        return predates(9, this) ? this.#leases.retry(stamp) : this.#forwarder.onTimer(stamp);
+        return predates(RULES.usesForwarder, this) ? this.#leases.retry(stamp) : this.#forwarder.onTimer(stamp);
       case "leaderless":
         return this.#streams.onLeaderlessTimeout(stamp);
       case "commit":

@@ -5,13 +5,15 @@
 import { type Micros, SECOND } from "../../../../base/units.ts";
 import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { NodeId } from "../../../../raft/types.ts";
-import { type ConnectionId, predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { GrpcMetadata, RequestOf, UnaryMethod } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { type ClusterMember, decodeChange, type MemberChange } from "../cluster/membership.ts";
+import { RULES } from "../engine-rules.ts";
 import type { MemberChanged } from "../events.ts";
 import { confChangeOf, isActive, checkCanAdd, checkCanPromote, checkCanRemove } from "./cluster.ts";
 import { badUrls, forwardRetryInterval, joiningId, memberOf, nodeAt, requestTimeout } from "./config.ts";
@@ -206,7 +208,7 @@ export class ClusterService {
     const { host, state, config, leader, timers } = this.#core;
     const own = state.membership.byNode(host.id);
     if (own === null || leader === null) return;
-    const isOld = predates(9, this.#core);
+    const isOld = predates(RULES.publishesAtEveryStart, this.#core);
     if ((own.name !== "" && (isOld || this.isReady)) || this.#proposals.isUnderWay("publish")) return;
     if (host.applied.index === 0 && !isOld) {
       // With an empty disk the member knows only the initial cluster, where its ID may differ. `expire` retries.
@@ -265,7 +267,7 @@ export class ClusterService {
   // ── internals ──
 
   #checkPeers(change: Unchecked, stamp: Stamp): void {
-    if (predates(9, this.#core)) return this.#addOrRemove(change, new Map(), stamp);
+    if (predates(RULES.checksPeers, this.#core)) return this.#addOrRemove(change, new Map(), stamp);
     this.#unchecked.push(change);
     this.#peerCheck.begin(stamp);
   }
@@ -297,7 +299,7 @@ export class ClusterService {
   #subjectOf(id: MemberId): ClusterMember | null {
     const core = this.#core;
     const known = core.state.membership.get(id);
-    return known !== null || predates(9, core)
+    return known !== null || predates(RULES.rejectsChangeOnApply, core)
       ? known
       : { ...create(m.Member, { id }), node: nodeAt("", id, core.config) };
   }
@@ -314,7 +316,7 @@ export class ClusterService {
     const { host, leader, state } = core;
     if (leader !== host.id) {
       const serial = core.nextSerial();
-      if (!predates(9, core)) {
+      if (!predates(RULES.usesForwarder, core)) {
         this.#promotions.set(serial, { caller, deadline: null, id, metadata, isAsked: true });
         return this.#forwarder.forward({ type: "promote-ask", serial, id, metadata }, stamp);
       }
@@ -325,7 +327,8 @@ export class ClusterService {
       return;
     }
     const member = state.rules.promoteChecksMember ? state.membership.get(id) : this.#subjectOf(id);
-    const invalid = member === null || predates(9, core) ? state.membership.checkPromote(id) : null;
+    const invalid =
+      member === null || predates(RULES.rejectsChangeOnApply, core) ? state.membership.checkPromote(id) : null;
     const problem = requireAdmin(core, metadata) ?? checkCanPromote(core, id) ?? invalid;
     if (problem !== null || member === null) return core.answer(caller, problem ?? etcdError("MemberNotFound"), stamp);
     this.#propose(caller, "Cluster/MemberPromote", { kind: "promote", member }, stamp);

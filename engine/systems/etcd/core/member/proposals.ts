@@ -6,12 +6,14 @@ import type { Micros } from "../../../../base/units.ts";
 import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { Reason } from "../../../../raft/events.ts";
 import type { ServiceTicket } from "../../../../replica/service.ts";
-import { predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { Stamp } from "../../../../sim/process.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import * as m from "../api/messages.ts";
 import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import { create, encodeGiven } from "../api/proto.ts";
 import type { AuthInfo } from "../auth/auth-store.ts";
+import { RULES } from "../engine-rules.ts";
 import { requestTimeout } from "./config.ts";
 import { type Caller, isFailure, type IsGone, type MemberCore, nameOf, NOBODY, earlierTime } from "./core.ts";
 import { PROPOSED, withHeader } from "./requests.ts";
@@ -84,7 +86,7 @@ export class Proposals {
     const core = this.#core;
     const { commit, applied } = core.host;
     // etcd retries a refused publication at once, so the member must not drop it here.
-    const mayRefuse = method !== "publish" || predates(9, core);
+    const mayRefuse = method !== "publish" || predates(RULES.publishesAtEveryStart, core);
     if (mayRefuse && commit - applied.index > APPLY_GAP_MAX)
       return core.answer(caller, etcdError("TooManyRequests"), stamp);
     const request = withHeader(given, core.host, core.nextSerial(), info);
@@ -220,7 +222,7 @@ export class Proposals {
 
   #withReleaseErrorCode(method: ProposedMethod, error: EtcdError): EtcdError {
     const isRaw = method === "Maintenance/Alarm" && !this.#core.state.rules.alarmErrorsCoded;
-    return isRaw && !predates(9, this.#core) ? { ...error, code: CODES.Unknown } : error;
+    return isRaw && !predates(RULES.hasRawAlarmErrors, this.#core) ? { ...error, code: CODES.Unknown } : error;
   }
 
   /** There was no leader for the whole timeout, so the context's error is returned. */
@@ -232,7 +234,7 @@ export class Proposals {
   /** etcd's parseProposeCtxErr. Only the member that won the election blames the previous leader. */
   #timeoutError(startedAt: Micros): EtcdError {
     const { host, leader, leaderSince, electedAt, config } = this.#core;
-    const since = predates(9, this.#core) ? leaderSince : electedAt;
+    const since = predates(RULES.blamesOnlyAsWinner, this.#core) ? leaderSince : electedAt;
     if (since !== null && startedAt < since && startedAt > since - 2 * config.electionTimeout)
       return etcdError("TimeoutDueToLeaderFail");
     if (leader === host.id) {

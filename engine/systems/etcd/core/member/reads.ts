@@ -4,9 +4,11 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { ServiceTicket } from "../../../../replica/service.ts";
-import { predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { Stamp } from "../../../../sim/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
+import { RULES } from "../engine-rules.ts";
 import { requestTimeout } from "./config.ts";
 import type { Caller, MemberCore } from "./core.ts";
 
@@ -59,7 +61,7 @@ export class Reads {
     const { host, config } = this.#core;
     if (this.#round === null) return;
     // etcd also fails a round that began without a leader. Engine version 8 lets it continue.
-    if (this.#round.ticket === null && predates(9, this.#core)) {
+    if (this.#round.ticket === null && predates(RULES.failsLeaderlessReads, this.#core)) {
       this.#round = { ...this.#round, ticket: host.readIndex() };
       this.#core.timers.reads = this.#retryAt(stamp, config);
       return;

@@ -5,7 +5,8 @@
  * A routine's errors have the code Unknown, except for DeadlineExceeded, which gRPC recognises itself.
  */
 import { unreachable } from "../../../../base/assert.ts";
-import { type ConnectionId, predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import type { Bytes } from "../api/bytes.ts";
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
@@ -45,6 +46,7 @@ import {
 } from "../concurrency/election.ts";
 import { abandonLock, beginLock, lock, type Locked, type LockState } from "../concurrency/mutex.ts";
 import { concurrencyError, type RoutineReply, type RoutineStep } from "../concurrency/routine.ts";
+import { RULES } from "../engine-rules.ts";
 import { type Caller, isFailure, type MemberCore, NOBODY } from "./core.ts";
 import type { LeaseService } from "./leases.ts";
 import type { WatchService } from "./watches.ts";
@@ -325,7 +327,7 @@ export class Routines {
     const running = this.#running.get(id);
     if (running === undefined) return;
     this.#running.delete(id);
-    const isOld = predates(9, this.#core);
+    const isOld = predates(RULES.endsRoutinesLikeEtcd, this.#core);
     // etcd's Observe returns without an error when its read or watch fails.
     if (running.work.at === "observe" && !isOld) return this.#endStream(running.caller);
     const keepsCode = !isFailure(response) || (response.code === CODES.DeadlineExceeded && !isOld);

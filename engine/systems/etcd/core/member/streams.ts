@@ -7,11 +7,13 @@
  * A member that has just started listens, but reads nothing until `serve` is called (etcd embed/serve.go).
  */
 import type { ProcessId } from "../../../../sim/command.ts";
-import { type ConnectionId, predates, type Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
+import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
 import { checkRange } from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";
 import type { ClientFrame, GrpcMetadata, RequestOf, ServerFrame, StreamMethod } from "../api/methods.ts";
+import { RULES } from "../engine-rules.ts";
 import { type Caller, callId, isFailure, type IsGone, type MemberCore, NO_TIME } from "./core.ts";
 import type { LeaseCalls } from "./lease-calls.ts";
 import type { Maintenance } from "./maintenance.ts";
@@ -59,7 +61,7 @@ export class Streams {
   constructor(core: MemberCore, services: StreamServices) {
     this.#core = core;
     this.#services = services;
-    this.#backlog = predates(9, core) ? null : [];
+    this.#backlog = predates(RULES.servesAfterPublishing, core) ? null : [];
   }
 
   get isServing(): boolean {
@@ -77,7 +79,8 @@ export class Streams {
 
   onAccept(connection: ConnectionId, from: ProcessId): void {
     this.#connections.set(connection, from);
-    if (this.#backlog === null && !predates(9, this.#core)) this.#transmit(connection, { type: "settings" });
+    if (this.#backlog === null && !predates(RULES.sendsFirstFrame, this.#core))
+      this.#transmit(connection, { type: "settings" });
   }
 
   /** The process that opened a connection to this member. */
@@ -181,7 +184,7 @@ export class Streams {
       if (!metadata.hasLeader || this.#awaitsStart(method)) continue;
       this.#end(id);
       this.#transmit(connection, { type: "error", call, error: etcdError("NoLeader") });
-      if (!predates(9, this.#core)) this.#dropCalls(connection, call, stamp);
+      if (!predates(RULES.dropsCallsOfEndedStream, this.#core)) this.#dropCalls(connection, call, stamp);
     }
   }
 

@@ -3,8 +3,9 @@
  * its last use on this member, by this member's clock. Tokens are replicated, but their expiry is not.
  */
 import type { Micros } from "../../../../base/units.ts";
-import { predates } from "../../../../sim/process.ts";
+import { predates } from "../../../../sim/engine-rules.ts";
 import { type GrpcMetadata, PROBE_TOKEN } from "../api/methods.ts";
+import { RULES } from "../engine-rules.ts";
 import type { MemberCore } from "./core.ts";
 
 /** Replaces an expired token. It never equals a real token. */
@@ -32,7 +33,8 @@ export class TokenExpiry {
   refresh(metadata: GrpcMetadata, now: Micros): GrpcMetadata {
     const { token } = metadata;
     if (token === null || !this.#core.state.auth.enabled) return metadata;
-    if (token === PROBE_TOKEN) return predates(9, this.#core) ? { ...metadata, token: EXPIRED_TOKEN } : metadata;
+    if (token === PROBE_TOKEN)
+      return predates(RULES.probesBypassInterceptors, this.#core) ? { ...metadata, token: EXPIRED_TOKEN } : metadata;
     const last = this.#usedAt.get(token);
     if (last !== undefined && now - last >= this.#core.config.authTokenTtl)
       return { ...metadata, token: EXPIRED_TOKEN };

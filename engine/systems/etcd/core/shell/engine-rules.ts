@@ -1,10 +1,8 @@
-/**
- * A stored run replays by the rules of the engine that recorded it. This table names each rule of the console that has
- * changed, with the first engine that has it.
- */
-import { type Env, predates } from "../../../../sim/process.ts";
+/** Each rule of the console that has changed, with the first engine that has it. */
+import { engineRules, predates } from "../../../../sim/engine-rules.ts";
+import type { Env } from "../../../../sim/process.ts";
 
-const FIRST_ENGINE = {
+const RULES = engineRules({
   /** A pasted lease ID is replaced by the one that was granted here. */
   tracksLeaseIds: 9,
   knowsCustomPrompts: 9,
@@ -68,12 +66,12 @@ const FIRST_ENGINE = {
   parksInOrder: 12,
   /** `:2379`, which etcd's guide to maintenance uses, is the loopback address. */
   knowsBarePorts: 12,
-} as const;
+});
 
-export type EngineRules = Readonly<Record<keyof typeof FIRST_ENGINE, boolean>>;
+export type EngineRules = Readonly<Record<keyof typeof RULES, boolean>>;
 
 export function engineRulesOf(env: Pick<Env, "engine">): EngineRules {
-  const entries = Object.entries(FIRST_ENGINE).map(([rule, engine]) => [rule, !predates(engine, env)]);
+  const entries = Object.entries(RULES).map(([name, rule]) => [name, !predates(rule, env)]);
   return Object.fromEntries(entries) as EngineRules;
 }
 

@@ -3,8 +3,9 @@
  * returns at once.
  */
 import type { ProcessId } from "../../../../../sim/command.ts";
+import { predates } from "../../../../../sim/engine-rules.ts";
 import type { Launch } from "../../../../../sim/launch.ts";
-import { predates } from "../../../../../sim/process.ts";
+import { RULES } from "../../engine-rules.ts";
 import { DEFAULT_QUOTA_BYTES } from "../../member/config.ts";
 import type { EtcdRelease } from "../../releases.ts";
 import type { Variables } from "../../shell/expand.ts";
@@ -39,44 +40,58 @@ const QUOTA_FLAG = "quota-backend-bytes";
 
 export function startOf(args: readonly string[], context: StartContext): Start {
   const { env, release } = context;
-  const takesQuota = !predates(10, context);
+  const takesQuota = !predates(RULES.takesQuotaFlag, context);
   const flags = flagsOf(args);
   if (flags === null) return refused("server-usage");
   if (flags.has("help") || flags.has("h")) return { said: { rule: "server-usage", figures: {} }, code: 0 };
   if (flags.has("version")) return { printed: `etcd Version: ${release}\n` };
   const given = (flag: string) => flags.get(flag) ?? env[`ETCD_${flag.toUpperCase().replaceAll("-", "_")}`];
-  if (given(FORCE_FLAG) !== undefined && predates(11, context)) return refused("server-force");
+  if (given(FORCE_FLAG) !== undefined && predates(RULES.takesForceNewCluster, context)) return refused("server-force");
   const isAccepted = (flag: string): boolean =>
     ACCEPTED_FLAGS.test(flag) || flag === FORCE_FLAG || (takesQuota && flag === QUOTA_FLAG);
   const other = [...flags.keys()].find((flag) => !isAccepted(flag));
   if (other !== undefined) return refused("server-flag", { flag: `--${other}` });
   const quota = takesQuota ? given(QUOTA_FLAG) : undefined;
   if (quota !== undefined && !/^-?\d{1,15}$/.test(quota)) return refused("server-quota", { quota });
-  const start = startFrom(given, flags.has("data-dir"), context);
+  const start = startFrom(given, flags.has("data-dir") ? "server-no-folder" : "server-usage", context);
   if (quota === undefined || !("launch" in start)) return start;
   // As in etcd, 0 means the default, and a negative number turns the quota off.
   return { ...start, launch: { ...start.launch, flags: { quotaBytes: Number(quota) || DEFAULT_QUOTA_BYTES } } };
 }
 
-function startFrom(
-  given: (flag: string) => string | undefined,
-  namesFolder: boolean,
-  { files, release, machines }: StartContext,
-): Start {
+/** The value of a flag, or of its variable. */
+type Given = (flag: string) => string | undefined;
+
+/** @param withoutAddress what to say if nothing tells which machine is meant */
+function startFrom(given: Given, withoutAddress: Rule, { files, release, machines }: StartContext): Start {
   const folder = given("data-dir") ?? `${given("name") ?? "default"}.etcd`;
   const restored = readRestored(files, folder, release);
   if (typeof restored === "string") return refused("server-damaged", { folder, why: restored });
-  const isAlone = /^(?:true|1|t)$/i.test(given(FORCE_FLAG) ?? "");
-  if (restored !== null && !(isAlone && restored.isHandedOver)) return fromFolder(restored, folder, machines);
+  const address = given("initial-advertise-peer-urls")?.split(",")[0] ?? given("name");
+  if (/^(?:true|1|t)$/i.test(given(FORCE_FLAG) ?? "")) return asNewCluster(restored, folder, address, machines);
+  if (restored !== null) return fromFolder(restored, folder, machines);
+  return address === undefined ? refused(withoutAddress, { folder }) : fromOwnDisk(address, machines);
+}
 
-  // A member's own folder is named after it by default.
-  const owner = isAlone ? (restored?.own.node ?? /\b(n\d)(?:\.etcd)?\/?$/.exec(folder)?.[1]) : undefined;
-  const address = owner ?? given("initial-advertise-peer-urls")?.split(",")[0] ?? given("name");
-  if (isAlone && !machines.some((id) => id === machineAt(address ?? ""))) return refused("server-force-whom");
-  if (address === undefined) return refused(namesFolder ? "server-no-folder" : "server-usage", { folder });
+function fromOwnDisk(address: string, machines: readonly ProcessId[]): Start {
   const machine = machines.find((id) => id === machineAt(address));
   if (machine === undefined) return refused("server-no-machine", { address });
-  return { launch: { machine, image: null, ...(isAlone && { isAlone }) }, folder: null };
+  return { launch: { machine, image: null }, folder: null };
+}
+
+/** `--force-new-cluster`: the member goes on alone, with the data on its machine. */
+function asNewCluster(
+  restored: DataDir | null,
+  folder: string,
+  address: string | undefined,
+  machines: readonly ProcessId[],
+): Start {
+  if (restored !== null && !restored.isHandedOver) return fromFolder(restored, folder, machines);
+  // A member's own folder is named after it by default.
+  const owner = restored?.own.node ?? /\b(n\d)(?:\.etcd)?\/?$/.exec(folder)?.[1];
+  const machine = machines.find((id) => id === machineAt(owner ?? address ?? ""));
+  if (machine === undefined) return refused("server-force-whom");
+  return { launch: { machine, image: null, isAlone: true }, folder: null };
 }
 
 function fromFolder(restored: DataDir, folder: string, machines: readonly string[]): Start {
