@@ -24,7 +24,7 @@ const WORKERS = {
   "etcd-stack": "program-etcd-console",
 };
 const CONNECTOR = "_connect-program-";
-const TOKENS = "app/views/live/stack/picture/overlay.tsx";
+const TOKENS = "app/views/live/stack/frame/overlay.tsx";
 const SHEET_TAG = /<link rel="stylesheet"[^>]*>/g;
 const PRELOAD_TAG = /\s*<link rel="modulepreload"[^>]*href="([^"]+)">/g;
 

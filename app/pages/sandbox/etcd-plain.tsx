@@ -3,7 +3,7 @@ import { useRunState } from "../../playback/live/use.ts";
 import { firstPanel } from "../../views/boundary/lazy-panel.tsx";
 import { ExternalClientList } from "../../views/live/external/client-list.tsx";
 import { ExternalHeadline, StoreHeadline } from "../../views/live/plain/store-headline.tsx";
-import type { FrameProps } from "../../views/live/stack/picture/headline-row.tsx";
+import type { FrameProps } from "../../views/live/stack/frame/headline-row.tsx";
 import { StoreCard } from "../../views/live/store/store-card.tsx";
 import { TryNext } from "../../views/live/store/try-next.tsx";
 

@@ -10,10 +10,10 @@ import { awaitsEngine, showsLayers, subjectOf } from "../../playback/store/selec
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
 import { type PlainParts, PlainView } from "../../views/live/plain/view.tsx";
 import { CONTROL_MESSAGES } from "../../views/live/stack/messages.ts";
-import { LiveFrame } from "../../views/live/stack/picture/frame.tsx";
-import type { FrameProps } from "../../views/live/stack/picture/headline-row.tsx";
-import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
-import { PictureView } from "../../views/live/stack/picture/view.tsx";
+import { LiveFrame } from "../../views/live/stack/frame/frame.tsx";
+import type { FrameProps } from "../../views/live/stack/frame/headline-row.tsx";
+import { LIVE_MESSAGES } from "../../views/live/stack/frame/messages.ts";
+import { PictureView } from "../../views/live/stack/frame/view.tsx";
 import { useRuler } from "../../views/picture/paint/use-ruler.ts";
 import css from "./frame.module.css";
 import EtcdStack from "../../views/live/stack/etcd/live-etcd.tsx";

@@ -9,7 +9,7 @@ import { InvariantStatus } from "../../views/live/panels/invariant-status.tsx";
 import { READABLE_MS, throttle } from "../../shared/ui/throttle.ts";
 import { writeText } from "../../shared/ui/write-text.ts";
 import { FRAME_MESSAGES } from "../../views/live/sandbox/messages.ts";
-import { LIVE_MESSAGES } from "../../views/live/stack/picture/messages.ts";
+import { LIVE_MESSAGES } from "../../views/live/stack/frame/messages.ts";
 import type { Panel } from "./panel-state.ts";
 import css from "./drawer.module.css";
 

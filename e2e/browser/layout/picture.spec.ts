@@ -5,7 +5,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
-import { CLEARANCE } from "../../../app/views/live/stack/picture/measures.ts";
+import { CLEARANCE } from "../../../app/views/live/stack/frame/measures.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import { incidentFace } from "../../../app/views/picture/faces/incident.ts";
 import { SHARE_BEFORE } from "../../../app/views/picture/marks/marks.ts";

@@ -5,7 +5,7 @@ import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { placeIn } from "../../../app/pages/home/still/room.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
-import { headlineFace } from "../../../app/views/live/stack/picture/headline-face.ts";
+import { headlineFace } from "../../../app/views/live/stack/frame/headline-face.ts";
 import { isAtLastStage } from "../../../app/views/picture/model/chain.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import { incidentFace } from "../../../app/views/picture/faces/incident.ts";

@@ -2,8 +2,8 @@
 import type { Language } from "../../../app/i18n/language.ts";
 import type { Labels } from "../../../app/shared/link/labels.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
-import { type HeadText, headText } from "../../../app/views/live/stack/picture/head-text.ts";
-import { lockNameOf } from "../../../app/views/live/stack/picture/lock-name.ts";
+import { type HeadText, headText } from "../../../app/views/live/stack/frame/head-text.ts";
+import { lockNameOf } from "../../../app/views/live/stack/frame/lock-name.ts";
 import { shownHops } from "../../../app/views/picture/model/hops.ts";
 import { incidentOf, isFresh } from "../../../app/views/picture/scene/incident.ts";
 import { layoutOf, type Room } from "../../../app/views/picture/scene/layout.ts";

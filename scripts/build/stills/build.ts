@@ -9,7 +9,7 @@ import type { Stills } from "../../../app/pages/home/still/load.ts";
 import { placeIn } from "../../../app/pages/home/still/room.ts";
 import { differsOnlyInLengths, makeStretchy } from "../../../app/pages/home/still/stretch.ts";
 import { nearestWindow } from "../../../app/pages/home/still/windows.ts";
-import { CLEARANCE } from "../../../app/views/live/stack/picture/measures.ts";
+import { CLEARANCE } from "../../../app/views/live/stack/frame/measures.ts";
 import type { Room } from "../../../app/views/picture/scene/layout.ts";
 import { readJson, readText, write } from "../../lib/files.ts";
 import type { Job } from "../targets.ts";

@@ -1,7 +1,7 @@
 import { useRunState } from "../../../playback/live/use.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { LockHeadline } from "../../../views/live/plain/lock-headline.tsx";
-import type { FrameProps } from "../../../views/live/stack/picture/headline-row.tsx";
+import type { FrameProps } from "../../../views/live/stack/frame/headline-row.tsx";
 import { LockStage } from "../../../views/live/lock/stage.tsx";
 import { useStopWhenOver } from "../../../views/live/lock/use-stop-when-over.ts";
 import css from "./stage.module.css";

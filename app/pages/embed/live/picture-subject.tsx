@@ -1,6 +1,6 @@
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
-import type { FrameProps } from "../../../views/live/stack/picture/headline-row.tsx";
-import { PictureView } from "../../../views/live/stack/picture/view.tsx";
+import type { FrameProps } from "../../../views/live/stack/frame/headline-row.tsx";
+import { PictureView } from "../../../views/live/stack/frame/view.tsx";
 import { canType } from "../options.ts";
 import { useFrame } from "../state.ts";
 

@@ -3,7 +3,7 @@ import { useRunState } from "../../../playback/live/use.ts";
 import { subjectOf } from "../../../playback/store/selectors.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { OpenMenu } from "../../../views/live/cluster/open-menu.tsx";
-import type { FrameProps } from "../../../views/live/stack/picture/headline-row.tsx";
+import type { FrameProps } from "../../../views/live/stack/frame/headline-row.tsx";
 import css from "./stage.module.css";
 
 const StoreSubject = lazyPanel(() => import("./store-subject.tsx"));

@@ -6,7 +6,7 @@ import { externalClientsOf } from "../../../views/live/external/clients.ts";
 import { Screens, useTerminals } from "../../../views/live/console/screens.tsx";
 import { StoreCard } from "../../../views/live/store/store-card.tsx";
 import { ExternalHeadline, StoreHeadline } from "../../../views/live/plain/store-headline.tsx";
-import type { FrameProps } from "../../../views/live/stack/picture/headline-row.tsx";
+import type { FrameProps } from "../../../views/live/stack/frame/headline-row.tsx";
 import { MESSAGES } from "../messages.ts";
 import { lazyPanel } from "../../../views/boundary/lazy-panel.tsx";
 import { canType } from "../options.ts";

@@ -4,7 +4,7 @@ import "../../sandbox/raft-page.tsx";
 import "../../../views/live/stack/register/live-register.tsx";
 import "../../../views/live/stack/request-buttons.tsx";
 import { RegisterStack } from "../../../views/live/stack/layers.tsx";
-import { RequestButtons } from "../../../views/live/stack/picture/bar.tsx";
+import { RequestButtons } from "../../../views/live/stack/frame/bar.tsx";
 import { RaftPage } from "../../sandbox/start.tsx";
 
 export const PANELS = [RaftPage, RegisterStack, RequestButtons];

@@ -1,4 +1,4 @@
-import { CLEARANCE, type Measures, measuresFor } from "../../../views/live/stack/picture/measures.ts";
+import { CLEARANCE, type Measures, measuresFor } from "../../../views/live/stack/frame/measures.ts";
 import type { Room } from "../../../views/picture/scene/layout.ts";
 
 /** The header's heights in `header.css`, and the padding of a roomy picture in `view.module.css`. */

@@ -3,7 +3,7 @@ import { useLang } from "../../../i18n/store.ts";
 import type { Headline } from "../../picture/headline/rule.ts";
 import { stated } from "../../picture/headline/stated.ts";
 import { useSuggestion } from "../../why-button/suggestion.tsx";
-import { type FrameProps, HeadlineRow } from "../stack/picture/headline-row.tsx";
+import { type FrameProps, HeadlineRow } from "../stack/frame/headline-row.tsx";
 
 export function PlainHeadline({ headline, ...frame }: FrameProps & { readonly headline: Headline }) {
   const { question, label } = useSuggestion() ?? {};

@@ -5,7 +5,7 @@ import { useThrottled, useThrottledView } from "../../../playback/live/use-throt
 import { useRunState } from "../../../playback/live/use.ts";
 import { lockHeadline } from "../../picture/headline/lock-headline.ts";
 import { lockSummarySelector } from "../../picture/headline/summary.ts";
-import type { FrameProps } from "../stack/picture/headline-row.tsx";
+import type { FrameProps } from "../stack/frame/headline-row.tsx";
 import { PlainHeadline } from "./headline.tsx";
 
 export function LockHeadline(frame: FrameProps) {

@@ -2,7 +2,7 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { headlineOf } from "../../picture/headline/headline.ts";
 import { useExternalNews } from "../external/news.ts";
-import type { FrameProps } from "../stack/picture/headline-row.tsx";
+import type { FrameProps } from "../stack/frame/headline-row.tsx";
 import { PlainHeadline } from "./headline.tsx";
 
 export function StoreHeadline(frame: FrameProps) {

@@ -4,7 +4,7 @@ import { useRunState } from "../../../playback/live/use.ts";
 import { useMedia } from "../../../shared/ui/use-media.ts";
 import { lazyPanel } from "../../boundary/lazy-panel.tsx";
 import { flag, rem } from "../../picture/paint/style.ts";
-import type { FrameProps } from "../stack/picture/headline-row.tsx";
+import type { FrameProps } from "../stack/frame/headline-row.tsx";
 import css from "./view.module.css";
 
 const LatestEvents = lazyPanel(() => import("../panels/latest-events.tsx"));

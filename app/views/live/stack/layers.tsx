@@ -5,7 +5,7 @@ import { useRunState } from "../../../playback/live/use.ts";
 import { shownView } from "../../../playback/store/selectors.ts";
 import { firstPanel, lazyPanel } from "../../boundary/lazy-panel.tsx";
 import type { Typing } from "./terminals/offers.ts";
-import type { FrameProps } from "./picture/headline-row.tsx";
+import type { FrameProps } from "./frame/headline-row.tsx";
 
 export const RegisterStack = firstPanel(() => import("./register/live-register.tsx"));
 export const TerminalStack = firstPanel(() => import("./terminals/stack.tsx"));

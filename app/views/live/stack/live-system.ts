@@ -9,7 +9,7 @@ import type { LogCursor } from "../../stage/log/model.ts";
 import type { StepState } from "../../picture/model/chain.ts";
 import type { ProgramWords } from "../../picture/model/next-request.ts";
 import type { StackModel, StackSystem } from "../../picture/model/stack-model.ts";
-import type { PopupProps } from "./picture/popups.tsx";
+import type { PopupProps } from "./frame/popups.tsx";
 
 export interface FollowedText {
   readonly title: string;

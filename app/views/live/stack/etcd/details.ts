@@ -4,8 +4,8 @@ import { hasLock } from "../../../stage/lock/card-model.ts";
 import { isApplied } from "../../../picture/model/chain.ts";
 import { ETCD_PROGRAMS } from "../../../picture/systems/etcd/programs.ts";
 import { setbackOf } from "../../../stage/waits/setbacks.ts";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
-import { detailsOf, type OwnDetails } from "../picture/details.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
+import { detailsOf, type OwnDetails } from "../frame/details.ts";
 import { followedText } from "./followed-text.ts";
 
 const stepEffect: OwnDetails["stepEffect"] = ({ before, after, client: id }, lang) => {

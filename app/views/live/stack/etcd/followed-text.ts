@@ -16,7 +16,7 @@ import { namingOf } from "../../../picture/systems/etcd/naming.ts";
 import type { StackModel } from "../../../picture/model/stack-model.ts";
 import type { FollowedText } from "../live-system.ts";
 import { stagesOf } from "../log-facts.ts";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
 
 /** Null if nothing is followed, or if the view no longer has it. */
 export function followedText(view: Mirror, model: StackModel, language: Language): FollowedText | null {

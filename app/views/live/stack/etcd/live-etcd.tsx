@@ -1,5 +1,5 @@
-import type { FrameProps } from "../picture/headline-row.tsx";
-import { LockStack } from "../picture/lock-stack.tsx";
+import type { FrameProps } from "../frame/headline-row.tsx";
+import { LockStack } from "../frame/lock-stack.tsx";
 import { LIVE_ETCD } from "./system.ts";
 
 export default function EtcdStack(props: FrameProps) {

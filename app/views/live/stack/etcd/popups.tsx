@@ -7,12 +7,12 @@ import { PICTURE_MESSAGES } from "../../../picture/scene/messages.ts";
 import { protectedResource } from "../../../picture/scene/resource.ts";
 import type { Scene } from "../../../picture/scene.ts";
 import { MemberMenu } from "../../cluster/member-menu.tsx";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
 import type { LegendGroup } from "../legend/legend.tsx";
 import { LEGEND_MESSAGES, type LegendLine } from "../legend/messages.ts";
-import { MemberFacts } from "../picture/member-facts.tsx";
-import { LIVE_MESSAGES } from "../picture/messages.ts";
-import { type PopupProps, Popups, type ServerMenuProps } from "../picture/popups.tsx";
+import { MemberFacts } from "../frame/member-facts.tsx";
+import { LIVE_MESSAGES } from "../frame/messages.ts";
+import { type PopupProps, Popups, type ServerMenuProps } from "../frame/popups.tsx";
 
 const when = (applies: boolean, ...lines: LegendLine[]): LegendLine[] => (applies ? lines : []);
 

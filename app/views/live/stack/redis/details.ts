@@ -24,8 +24,8 @@ import { replyText } from "../../../picture/systems/redis/step-text.ts";
 import { keyIdOf, redisKey } from "../../../picture/systems/redis/store.ts";
 import type { StackModel } from "../../../picture/model/stack-model.ts";
 import type { FollowedText, TakenStep } from "../live-system.ts";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
-import { detailsOf, type OwnDetails } from "../picture/details.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
+import { detailsOf, type OwnDetails } from "../frame/details.ts";
 
 const MESSAGES = defineMessages({
   en: {

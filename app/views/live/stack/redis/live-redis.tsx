@@ -3,8 +3,8 @@ import { redisHeadline } from "../../../picture/headline/redis-headline.ts";
 import { REDIS_PROGRAMS } from "../../../picture/systems/redis/programs.ts";
 import { redisStack } from "../../../picture/systems/redis/stack.ts";
 import type { LiveSystem } from "../live-system.ts";
-import type { FrameProps } from "../picture/headline-row.tsx";
-import { LockStack } from "../picture/lock-stack.tsx";
+import type { FrameProps } from "../frame/headline-row.tsx";
+import { LockStack } from "../frame/lock-stack.tsx";
 
 const LIVE_REDIS: LiveSystem = {
   stack: redisStack,

@@ -10,7 +10,7 @@ import { deadlineIn } from "../../../picture/systems/redis/store.ts";
 import { ServerMenu } from "../../cluster/member-menu.tsx";
 import type { LegendGroup } from "../legend/legend.tsx";
 import { LEGEND_MESSAGES } from "../legend/messages.ts";
-import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../picture/popups.tsx";
+import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../frame/popups.tsx";
 
 const MESSAGES = defineMessages({
   en: {

@@ -5,7 +5,7 @@ import { PICTURE_MESSAGES } from "../../../picture/scene/messages.ts";
 import { entryNamed } from "../../../picture/systems/register/chains.ts";
 import type { LiveDetails } from "../live-system.ts";
 import { stagesOf } from "../log-facts.ts";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
 
 const DETAILS: LiveDetails = {
   followed(view, { followed }, language) {

@@ -21,10 +21,10 @@ import { describeEntry } from "../../raft/log-entries.ts";
 import { PaperRulesOffer, RulesSwitch } from "../../raft/rules-switch.tsx";
 import { TallyCard } from "../../raft/tally-card.tsx";
 import type { LiveSystem } from "../live-system.ts";
-import { Column, MovingPicture } from "../picture/column.tsx";
-import type { FrameProps } from "../picture/headline-row.tsx";
-import { useCause } from "../picture/use-cause.ts";
-import { useControls } from "../picture/use-controls.tsx";
+import { Column, MovingPicture } from "../frame/column.tsx";
+import type { FrameProps } from "../frame/headline-row.tsx";
+import { useCause } from "../frame/use-cause.ts";
+import { useControls } from "../frame/use-controls.tsx";
 import { type LayerProps, useLayers } from "../use-layers.ts";
 import css from "./register.module.css";
 

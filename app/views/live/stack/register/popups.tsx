@@ -9,8 +9,8 @@ import { interactionOf } from "../../cluster/interaction.ts";
 import { MemberMenu } from "../../cluster/member-menu.tsx";
 import type { LegendGroup } from "../legend/legend.tsx";
 import { LEGEND_MESSAGES, type LegendLine } from "../legend/messages.ts";
-import { MemberFacts } from "../picture/member-facts.tsx";
-import { type PopupProps, Popups, type ServerMenuProps } from "../picture/popups.tsx";
+import { MemberFacts } from "../frame/member-facts.tsx";
+import { type PopupProps, Popups, type ServerMenuProps } from "../frame/popups.tsx";
 
 const MESSAGES = defineMessages({
   en: {

@@ -12,7 +12,7 @@ import { ETCD_MESSAGES } from "../../panels/etcd/messages.ts";
 import { RequestScenes } from "../../panels/scenes/request-scenes.tsx";
 import type { ChipContent } from "../../../picture/layouts/terminals/faces.ts";
 import ClientMenu from "../../store/client-menu.tsx";
-import { LIVE_MESSAGES } from "../picture/messages.ts";
+import { LIVE_MESSAGES } from "../frame/messages.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
 import css from "./terminals.module.css";
 

@@ -20,8 +20,8 @@ import {
 import { ZOOKEEPER_PROGRAMS, zooKeeperTrouble } from "../../../picture/systems/zookeeper/programs.ts";
 import type { FollowedText, TakenStep } from "../live-system.ts";
 import { stagesOf } from "../log-facts.ts";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
-import { detailsOf } from "../picture/details.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
+import { detailsOf } from "../frame/details.ts";
 
 const MESSAGES = defineMessages({
   en: {

@@ -3,8 +3,8 @@ import { zooKeeperHeadline } from "../../../picture/headline/zookeeper-headline.
 import { ZOOKEEPER_PROGRAMS } from "../../../picture/systems/zookeeper/programs.ts";
 import { zooKeeperStack } from "../../../picture/systems/zookeeper/stack.ts";
 import type { LiveSystem } from "../live-system.ts";
-import type { FrameProps } from "../picture/headline-row.tsx";
-import { LockStack } from "../picture/lock-stack.tsx";
+import type { FrameProps } from "../frame/headline-row.tsx";
+import { LockStack } from "../frame/lock-stack.tsx";
 
 const LIVE_ZOOKEEPER: LiveSystem = {
   stack: zooKeeperStack,

@@ -4,10 +4,10 @@ import { defineMessages } from "../../../../i18n/messages.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { protectedResource } from "../../../picture/scene/resource.ts";
 import { ServerMenu } from "../../cluster/member-menu.tsx";
-import { DETAIL_MESSAGES } from "../picture/detail-messages.ts";
+import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
 import type { LegendGroup } from "../legend/legend.tsx";
 import { LEGEND_MESSAGES, type LegendLine } from "../legend/messages.ts";
-import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../picture/popups.tsx";
+import { type PopupProps, Popups, ServerFacts, type ServerMenuProps } from "../frame/popups.tsx";
 
 const MESSAGES = defineMessages({
   en: {

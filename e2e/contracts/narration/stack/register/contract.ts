@@ -2,7 +2,7 @@
 import { IMAGE_RULER } from "../../../../../app/features/export/draw/text.ts";
 import { languageOf } from "../../../../../app/i18n/language.ts";
 import type { Mirror } from "../../../../../app/shared/view/mirror.ts";
-import { headText } from "../../../../../app/views/live/stack/picture/head-text.ts";
+import { headText } from "../../../../../app/views/live/stack/frame/head-text.ts";
 import { describeViolation } from "../../../../../app/views/picture/headline/violation.ts";
 import { shortChange } from "../../../../../app/views/stage/log/model.ts";
 import { shownHops } from "../../../../../app/views/picture/model/hops.ts";
