@@ -4,7 +4,7 @@ import { present } from "../../../engine/index.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { setLang } from "../../i18n/store.ts";
 import { messageOf } from "../../playback/engine/engine.ts";
-import { parseParams } from "../../shared/url/location.ts";
+import { parseParams, withChanged } from "../../shared/url/location.ts";
 import { INCLUDED_STORY } from "./included-story.ts";
 import { startEmbed } from "./start.tsx";
 
@@ -23,7 +23,7 @@ async function start(): Promise<void> {
   if (parameters().has("present")) {
     const [{ startTalk }, bundle] = await Promise.all([import("../talk/start.tsx"), load()]);
     return await startTalk(root, [bundle.default], lang, () => {
-      location.hash = location.hash.replaceAll(/\b(?:present|stop)\b[^&]*&?/g, "");
+      location.hash = withChanged(location.hash, { present: null, stop: null });
     });
   }
   addEventListener("hashchange", () => parameters().has("present") && location.reload());

@@ -20,7 +20,7 @@ import { decodeLink } from "../../shared/link/link.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
 import { focusOnMount } from "../../shared/ui/focus.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
-import { queryParam, replaceUrl } from "../../shared/url/location.ts";
+import { queryParam, replaceUrl, withChanged } from "../../shared/url/location.ts";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { LockMenu } from "../../views/live/lock/picker.tsx";
 import { Notices } from "../../views/live/panels/notices.tsx";
@@ -136,9 +136,8 @@ function SearchOf({ first, onBack, onDebug }: Props & { readonly first: LabSpec 
       (fragment) => {
         if (!isCurrent || queryParam("find") === null) return;
         const fencing = fencingOf(spec.config.lab);
-        replaceUrl(
-          `${location.search.replace(/&program=[^&]*/, "").replace(/\bfind(?:=\w*)?/, fencing === "reads" ? "find" : `find=${fencing}`)}#${fragment}`,
-        );
+        const search = withChanged(location.search, { program: null, find: fencing === "reads" ? "" : fencing });
+        replaceUrl(`${search}#${fragment}`);
       },
       (error: unknown) => player.reportError(error),
     );

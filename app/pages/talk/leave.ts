@@ -2,6 +2,7 @@
 import { currentLang } from "../../i18n/store.ts";
 import { isSlider, type PresentationPlayback } from "../../playback/replay/controls.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
+import { withChanged } from "../../shared/url/location.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { navigate } from "../navigate.ts";
 
@@ -31,5 +32,5 @@ function pathOf(presentation: PresentationPlayback): string {
   if (caseId !== undefined) return `?story=${caseId}`;
   const scene = `scene=${sceneIndex(presentation.state) + 1}`;
   if (own === undefined) return `?story=${presentation.story.id}&${scene}`;
-  return `?play&${scene}${location.hash.replace(/&stop=[^&]*/, "")}`;
+  return `?play&${scene}${withChanged(location.hash, { stop: null })}`;
 }

@@ -50,6 +50,25 @@ export function withQuery(href: string, values: Readonly<Record<string, string>>
   return url.href;
 }
 
+/**
+ * Changes the parameters that a query string or fragment has. Null removes one, and an empty value leaves its bare name.
+ * The others keep their place and spelling, which `URLSearchParams` would not preserve.
+ */
+export function withChanged(text: string, changes: Readonly<Record<string, string | null>>): string {
+  const changed = new Map(Object.entries(changes));
+  const parts = text
+    .slice(1)
+    .split("&")
+    .flatMap((part) => {
+      const [name = ""] = part.split("=");
+      const value = changed.get(name);
+      if (value === undefined) return part;
+      if (value === null) return [];
+      return value === "" ? name : `${name}=${encodeURIComponent(value)}`;
+    });
+  return text.slice(0, 1) + parts.join("&");
+}
+
 /** Adds the language and theme that this page's URL names. */
 export function withAppearance(href: string): string {
   const named = APPEARANCE.flatMap((name) => (queryParam(name) === null ? [] : [[name, queryParam(name)]]));
