@@ -1,4 +1,4 @@
-/** The configuration of a run. Every field has a range, which `app/playback/live` and `scenario` enforce. */
+/** The configuration of a run. Every field has a range, which `app/playback/live` and `engine/run` enforce. */
 import { MS } from "../base/units.ts";
 import type { LabConfig } from "../labs/config.ts";
 import type { SystemName } from "../systems/all/about.ts";

@@ -221,7 +221,7 @@ export interface StoryScene {
    * - `lock` and `keys`: the clients and the store of the unfolded picture.
    * - `logs`, `indexes` and the tally's `majority`: in Raft's own picture.
    * - `details`: keys, leases, revisions, terms and the numbered steps. A lock on etcd that protects the counter then
-   *   has the plain picture, which can hide its `servers` and their `logs` too.
+   *   has the tour's picture, which can hide its `servers` and their `logs` too.
    */
   readonly hides?: readonly ("lock" | "keys" | "logs" | "indexes" | "majority" | "details" | "servers")[];
   /**

@@ -1,4 +1,4 @@
-/** What travels in the plain picture: the writes to the counter, the requests that the log shows, and the votes. */
+/** What travels in the tour's picture: the writes to the counter, the requests that the log shows, and the votes. */
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { comingEntry } from "../../systems/etcd/entry-words.ts";

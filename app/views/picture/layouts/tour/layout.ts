@@ -1,4 +1,4 @@
-/** The plain layout is the folded one, with a column for each server's log in the place of the keys. */
+/** The tour's layout is the folded one, with a column for each server's log in the place of the keys. */
 import { type FoldedLayout, foldedLayout } from "../folded/layout.ts";
 import { stripLines } from "../folded/routes.ts";
 import type { Box } from "../../marks/geometry.ts";

@@ -1,5 +1,5 @@
 /**
- * The plain picture is the folded one for a reader who knows no term yet. It has the clients and their counter, and
+ * The tour's picture is the folded one for a reader who knows no term yet. It has the clients and their counter, and
  * then the servers and their logs, as soon as a scene no longer hides them.
  */
 import { type LabView, present } from "../../../../../engine/index.ts";
