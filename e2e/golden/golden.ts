@@ -17,7 +17,6 @@ import { ENGINE_VERSION, HASH_RECIPE } from "../../engine/run/version.ts";
 import type { Hold } from "../../engine/trace/lab-view.ts";
 import { joined, LEADERSHIPS } from "../../engine/trace/spans.ts";
 import type { Delta } from "../../engine/trace/view.ts";
-import { RECORDINGS } from "../conformance/recordings.ts";
 
 export interface NamedRun extends RecordedStory {
   readonly name: string;
@@ -28,7 +27,7 @@ export interface GoldenRun extends NamedRun {
   readonly facts: Awaited<ReturnType<typeof replay>>["facts"];
 }
 
-export const folderOf = (engine = ENGINE_VERSION): string => join(RECORDINGS, "golden", `engine-${engine}`);
+export const folderOf = (engine = ENGINE_VERSION): string => join(import.meta.dirname, "runs", `engine-${engine}`);
 export const runsFile = (kind: string, engine?: number): string => join(folderOf(engine), `${kind}.jsonl`);
 export const hashesFile = (kind: string, engine?: number): string =>
   join(folderOf(engine), `${kind}.recipe-${HASH_RECIPE}.json`);

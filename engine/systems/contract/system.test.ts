@@ -7,11 +7,11 @@ import { BACKING_SYSTEMS } from "../all/about.ts";
 import { CLUSTER_SYSTEMS } from "../all/running.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
-const MACHINERY = ["sim", "replica", "trace", "check", "systems/contract", "labs", "scenario", "worker"].map(
+const MACHINERY = ["sim", "replica", "trace", "invariants", "systems/contract", "labs", "run", "worker"].map(
   (folder) => `engine/${folder}/`,
 );
 /** What is about one lock or one story, and what chooses a page and its panels. */
-const MAY_NAME = /\/(locks|stories|steps|listings|generated)\/|(\.test|testing|store\/subject|store\/selectors)\.ts$/;
+const MAY_NAME = /\/(locks|cases|steps|listings|generated)\/|(\.test|testing|store\/subject|store\/selectors)\.ts$/;
 /** Comments, and the timing profile that is called after etcd. */
 const NO_NAMING = /\/\*[^]*?\*\/|\/\/.*|timing: "etcd"|etcd: \{ tick|"wide"(,| \|) "etcd"/g;
 
