@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { present } from "../../engine/base/assert.ts";
 import { inMicros, SECOND } from "../../engine/base/units.ts";
-import type { TraceEvent } from "../../engine/sim/events.ts";
+import type { TraceEvent } from "../../engine/bus/events.ts";
 import { fuzzCluster } from "../../engine/verify/fuzz/cluster.ts";
 import { lockScenario } from "../../engine/verify/fuzz/locks.ts";
 import { run, type ScenarioResult } from "../../engine/verify/run.ts";

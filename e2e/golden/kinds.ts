@@ -7,7 +7,7 @@ import { DEFAULT_CONFIG, type RunConfig } from "../../engine/run/config.ts";
 import { Run } from "../../engine/run/run.ts";
 import { RULE_CASES } from "../../engine/run/rule-cases.ts";
 import { ALL_SYSTEMS } from "../../engine/run/systems.ts";
-import type { ProcessId } from "../../engine/sim/command.ts";
+import type { ProcessId } from "../../engine/bus/command.ts";
 import { recordOf } from "../../engine/story/record.ts";
 import { RELEASES } from "../../engine/systems/etcd/core/releases.ts";
 import { fuzzCluster } from "../../engine/verify/fuzz/cluster.ts";

@@ -7,10 +7,10 @@ import type { Violation } from "../../engine/invariants/violation.ts";
 import type { Message } from "../../engine/raft/types.ts";
 import { build, simulatorConfig } from "../../engine/run/build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../engine/run/config.ts";
-import type { Command, MembershipStep, MessageId, ProcessId } from "../../engine/sim/command.ts";
-import type { TraceEvent } from "../../engine/sim/events.ts";
-import { InlineHost } from "../../engine/sim/host.ts";
-import { Simulator } from "../../engine/sim/simulator.ts";
+import type { Command, MembershipStep, MessageId, ProcessId } from "../../engine/bus/command.ts";
+import type { TraceEvent } from "../../engine/bus/events.ts";
+import { InlineHost } from "../../engine/bus/host.ts";
+import { Simulator } from "../../engine/bus/simulator.ts";
 
 const id = (name: string): ProcessId => name as ProcessId;
 

@@ -5,7 +5,7 @@ import { MS, SECOND } from "../../engine/base/units.ts";
 import type { InvariantName } from "../../engine/invariants/violation.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../engine/run/config.ts";
 import { invariantsOf } from "../../engine/run/invariants.ts";
-import type { Command, MembershipStep, ProcessId } from "../../engine/sim/command.ts";
+import type { Command, MembershipStep, ProcessId } from "../../engine/bus/command.ts";
 import { commandsAt, type Fault } from "../../engine/verify/fault.ts";
 import { lockScenario } from "../../engine/verify/fuzz/locks.ts";
 import { Nemesis } from "../../engine/verify/fuzz/nemesis.ts";

@@ -3,7 +3,7 @@
  * scripted members, and compare with explicit expected results.
  */
 import { MS, SECOND } from "../../engine/base/units.ts";
-import type { ProcessId } from "../../engine/sim/command.ts";
+import type { ProcessId } from "../../engine/bus/command.ts";
 import { CODES, etcdError } from "../../engine/systems/etcd/core/api/errors.ts";
 import * as m from "../../engine/systems/etcd/core/api/messages.ts";
 import { create } from "../../engine/systems/etcd/core/api/proto.ts";

@@ -12,7 +12,7 @@ import { readFaults } from "../../engine/gateway/faults/file.ts";
 import { vocabulary } from "../../engine/gateway/faults/grammar.ts";
 import { gatewaySpec } from "../../engine/gateway/spec.ts";
 import { declarationOf } from "../../engine/labs/catalog.ts";
-import { COMMANDS } from "../../engine/sim/commands/table.ts";
+import { COMMANDS } from "../../engine/bus/commands/table.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "../../engine/story/catalog.ts";
 import { range } from "../../engine/story/sliders/slider.ts";
 import { SLIDERS } from "../../engine/story/sliders/index.ts";

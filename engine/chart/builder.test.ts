@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
 import { ChartBuilder } from "./builder.ts";
 import { isFault } from "../trace/view.ts";

@@ -7,7 +7,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import type { RunSpec } from "../run/config.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 import type { TimeSpan } from "../story/track.ts";
 import type { Account } from "../trace/account.ts";
 import type { Hold } from "../trace/lab-view.ts";

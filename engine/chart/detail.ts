@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { Message } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 import { describeMessage, describeSegment } from "../run/fold/describe.ts";
-import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../bus/events.ts";
 import type { Described, DescribeData } from "../systems/contract/describe.ts";
 import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
 import type { LaneIndex } from "./lanes.ts";

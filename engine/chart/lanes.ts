@@ -1,7 +1,7 @@
 /** A chart's lanes, in the same order for every run and zoom level: clients, the shared resource, leases, servers. */
 import { RESOURCE } from "../labs/config.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { ProcessSpec } from "../sim/process.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { ProcessSpec } from "../bus/process.ts";
 import { type ChartLane, NO_LANE } from "./chart.ts";
 
 export const LEASES = "leases";

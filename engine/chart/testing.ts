@@ -3,7 +3,7 @@ import { assert, present } from "../base/assert.ts";
 import { RunExecution } from "../run/execution.ts";
 import { NO_LIMIT } from "../run/position.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { ALL_STORIES } from "../story/catalog.ts";
 import { runPlot } from "../story/run-plot.ts";
 import type { RecordedAction } from "../story/replay.ts";

@@ -2,7 +2,7 @@
 import { RunExecution } from "../run/execution.ts";
 import { NO_LIMIT } from "../run/position.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import type { DescribeData } from "../systems/contract/describe.ts";
 import type { ChartInterval, ChartRequest } from "./chart.ts";
 import { describeSent } from "./detail.ts";

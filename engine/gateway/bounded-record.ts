@@ -1,7 +1,7 @@
 /** Stops recording when the run file would exceed its limits. The cluster keeps serving afterwards. */
 import type { HashedPosition, RecordGuard } from "../run/record-guard.ts";
 import type { RunLimits } from "../run/run-file.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { RECORD_LIMITS, RecordLimit } from "./record-limit.ts";
 
 export class BoundedRecord implements RecordGuard {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { bytesOf } from "../../e2e/fixtures/gateway/client.ts";
 import { headless, lease, replayed } from "../../e2e/fixtures/gateway/test-session.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { CODES } from "../systems/etcd/core/api/errors.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { create } from "../systems/etcd/core/api/proto.ts";

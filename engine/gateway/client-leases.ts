@@ -1,7 +1,7 @@
 /** Tracks which live leases each external client uses. etcd itself does not record who owns a lease. */
-import type { ProcessId } from "../sim/command.ts";
-import { WORKER_LINKS_MAX } from "../sim/commands/outside.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { ProcessId } from "../bus/command.ts";
+import { WORKER_LINKS_MAX } from "../bus/commands/outside.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import type { LeaseId } from "../systems/etcd/core/api/ids.ts";
 import { namedLease } from "../systems/etcd/core/api/named-lease.ts";
 import { type Dialled, diallersOf } from "./dialling.ts";

@@ -1,6 +1,6 @@
 /** A client library opens one connection to each member, all at once, and spreads its calls over them. */
 import { type Micros, MS } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 const DIALLING: Micros = 250 * MS;
 

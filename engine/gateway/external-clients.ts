@@ -1,7 +1,7 @@
 /** Tracks external clients and their locks, for fault conditions and for the run's report. */
 import type { Micros } from "../base/units.ts";
-import type { CommandOf, ProcessId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { CommandOf, ProcessId } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { NO_LEASE } from "../systems/etcd/core/api/ids.ts";
 import { Expiries } from "../systems/etcd/expiries.ts";
 import { slotOf } from "../systems/etcd/external/calls.ts";

@@ -6,7 +6,7 @@ import { headless, replayed, SPEC, TestSession } from "../../e2e/fixtures/gatewa
 import type { RunToShare } from "../run/run-file.ts";
 import { Run } from "../run/run.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { fromArray, toArray } from "../systems/etcd/core/api/bytes.ts";
 import * as m from "../systems/etcd/core/api/messages.ts";
 import { type AnyMethod, METHODS } from "../systems/etcd/core/api/methods.ts";

@@ -2,8 +2,8 @@
  * Asks for snapshots when the Raft logs grow large. etcd takes one every so many entries, whatever their size, but here
  * all members' logs and disks share one heap.
  */
-import type { ProcessId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
 
 export class LogCompactor {
   readonly #members = new Map<ProcessId, { logBytes: number; storeBytes: number }>();

@@ -4,7 +4,7 @@ import { SPEC } from "../../e2e/fixtures/gateway/test-session.ts";
 import { showDisks } from "../run/disks.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
 import { MS } from "../base/units.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import { Simulation } from "../verify/simulation.ts";
 
 const [KEYS, VALUE_BYTES] = [4, 70_000];

@@ -1,5 +1,5 @@
 /** Messages between the TCP ports and the simulation, passed in-process or as JSON over the page's WebSocket. */
-import type { CommandOf, ProcessId } from "../sim/command.ts";
+import type { CommandOf, ProcessId } from "../bus/command.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
 import type { EtcdRelease } from "../systems/etcd/core/releases.ts";

@@ -1,6 +1,6 @@
 /** Keeps a record within what a run file can hold. */
 import { FILE_LIMITS, type RunLimits } from "../run/run-file.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 
 /** Room for a file's other fields and for the events of the turn that crosses the limit. */
 const MARGIN = { bytes: 64 * 1024, commands: 1_000, events: 100_000 };

@@ -1,7 +1,7 @@
 /** Summarizes a client's request before the simulation sees it, for call triggers and `onCall`. */
 import { MalformedBytes } from "../base/bytes.ts";
-import type { OutsideInput } from "../sim/commands/outside.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { OutsideInput } from "../bus/commands/outside.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { type Bytes, toArray } from "../systems/etcd/core/api/bytes.ts";
 import type { LeaseId } from "../systems/etcd/core/api/ids.ts";
 import type * as m from "../systems/etcd/core/api/messages.ts";

@@ -1,7 +1,7 @@
 /** Finds the client slots that a new process must avoid, because their links carry a fault aimed at another process. */
 import { isEqual } from "../base/share.ts";
-import type { LinkQuality, ProcessId } from "../sim/command.ts";
-import type { LinkCondition } from "../sim/network.ts";
+import type { LinkQuality, ProcessId } from "../bus/command.ts";
+import type { LinkCondition } from "../bus/network.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
 import { type Action, targetsOf } from "../verify/fault.ts";
 import type { State } from "../verify/state.ts";

@@ -1,6 +1,6 @@
 /** Notices when another client acquires a lock that was lost, and when it releases that lock. */
 import type { Micros } from "../base/units.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { setBounded } from "../systems/etcd/external/calls.ts";
 import { keyText } from "../systems/etcd/key-text.ts";
 import type { Takeover } from "../verify/fault.ts";

@@ -5,7 +5,7 @@ import { type Edit, edited } from "../../e2e/fixtures/own-locks/variants.ts";
 import type { LabConfig } from "../labs/config.ts";
 import { labRunConfig } from "../run/labs.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { diagnosisOf } from "../verify/search/diagnosis.ts";
 import { LabExecution } from "../verify/search/lab/execution.ts";
 import type { LabFault, LimitKind } from "../verify/search/lab-types.ts";

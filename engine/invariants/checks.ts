@@ -6,7 +6,7 @@
  */
 import type { Message } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
-import type { AnyEvent, TraceEvent } from "../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../bus/events.ts";
 import { ClusterModel, type ClusterModelState } from "./cluster.ts";
 import {
   checkAckDurable,

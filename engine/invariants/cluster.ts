@@ -7,7 +7,7 @@
  */
 import { Tail, type TailState } from "../base/tail.ts";
 import type { ConfState, EntryId, LogIndex, NodeId, Term } from "../raft/types.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { type ChainLink, ROOT } from "./hash-chain.ts";
 import { MemberModel, type MemberState } from "./member.ts";
 

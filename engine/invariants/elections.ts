@@ -1,7 +1,7 @@
 /** Election invariants: terms, votes and roles. Each function checks one event and then updates the model. */
 import type { RaftEvent } from "../raft/events.ts";
 import type { NodeId, Term } from "../raft/types.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { type ClusterModel, hasQuorum } from "./cluster.ts";
 import { idText, sameLink } from "./hash-chain.ts";
 import type { MemberModel } from "./member.ts";

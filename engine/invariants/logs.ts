@@ -2,7 +2,7 @@
 import type { RaftEvent } from "../raft/events.ts";
 import type { EntryId, LogIndex } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { type ClusterModel, hasQuorum } from "./cluster.ts";
 import { bareLink, type ChainLink, idText, linkAfter, sameLink } from "./hash-chain.ts";
 import type { CheckedLog, MemberModel } from "./member.ts";

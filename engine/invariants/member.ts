@@ -6,7 +6,7 @@
 import { removeAt } from "../base/lists.ts";
 import { Tail, type TailState } from "../base/tail.ts";
 import type { ConfState, HardState, LogIndex, NodeId, RaftRole, Term } from "../raft/types.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { type ChainLink, ROOT } from "./hash-chain.ts";
 
 export interface CheckedLogState {

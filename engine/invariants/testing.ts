@@ -1,8 +1,8 @@
 /** Test helper that builds the trace of a small cluster, event by event, and feeds it to the invariant checks. */
 import type { ConfState, HardState, NodeId, RaftRole, Term } from "../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../replica/events.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { SimulatorEvent } from "../sim/events.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { SimulatorEvent } from "../bus/events.ts";
 import { Checks } from "./checks.ts";
 import type { InvariantName } from "./violation.ts";
 

@@ -1,6 +1,6 @@
 /** The names of the Raft invariants, and the type that describes a violation. */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 /** Each invariant and its source, in display order. Sections refer to the extended Raft paper. */
 export const RULES = {

@@ -3,7 +3,7 @@
  * step after the end. Each mistake is reported as one line for the story's author.
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { clientIds, formatValue, type LabConfig, programOf, RESOURCE } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
 import type { LabCase, StoryStep, When } from "./case.ts";

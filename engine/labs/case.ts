@@ -3,7 +3,7 @@
  * and links can all run it. Its UI strings are under `labstory.<id>`. Times are simulated seconds from its start.
  */
 import type { Micros } from "../base/units.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import type { LabConfig } from "./config.ts";
 import type { Expectation } from "./expectation.ts";
 

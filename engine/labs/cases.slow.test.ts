@@ -1,7 +1,7 @@
 /** Every lock story meets its expectations, and some do so over a range of parameters. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 import { LAB_CASES } from "./all-cases.ts";

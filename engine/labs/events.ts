@@ -3,7 +3,7 @@
  * whether it believes that it holds the lock. Checkers and the lock view read these, never a program's own state.
  */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 export type LabState =
   "not-started" | "acquiring" | "waiting" | "working" | "releasing" | "done" | "gave-up" | "failed";
@@ -62,7 +62,7 @@ export type ResourceEvent =
     }
   | { readonly type: "resource-fence"; readonly on: boolean; readonly reads?: true };
 
-declare module "../sim/events.ts" {
+declare module "../bus/events.ts" {
   interface Events {
     lab: LabEvent | ResourceEvent;
   }

@@ -1,5 +1,5 @@
 /** The expected outcomes of a lock story. `engine/verify/lab-case.ts` parses these into properties. */
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 export type Expectation =
   | OutcomeExpectation

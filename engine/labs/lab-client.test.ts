@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { rngFor } from "../base/rng.ts";
 import { MS, SECOND } from "../base/units.ts";
-import { EffectList, type ProcessInput } from "../sim/process.ts";
+import { EffectList, type ProcessInput } from "../bus/process.ts";
 import type { LabEvent } from "./events.ts";
 import { LabClient, type LabClientConfig } from "./lab-client.ts";
 import { LAB_REGISTRY } from "./processes.ts";

@@ -9,8 +9,8 @@
  */
 import type { Rng } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { Env } from "../sim/process.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { Env } from "../bus/process.ts";
 import type { Driver, DriverConfig } from "../systems/contract/driver.ts";
 import type { OptionValues } from "../systems/contract/options.ts";
 import type { LabState } from "./events.ts";

@@ -2,7 +2,7 @@
 import { type LabConfig } from "./config.ts";
 import { systemOf } from "./systems.ts";
 import { describe, expect, it } from "vitest";
-import type { TraceEvent } from "../sim/events.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
 import type { LabView, Overlap } from "../trace/lab-view.ts";
 import { runLabCase } from "../verify/lab-case.ts";

@@ -3,8 +3,8 @@
  * every request. With fencing it rejects a token smaller than the greatest it has seen. Tokens are compared as numbers,
  * and a request without a token is always served.
  */
-import type { ProcessId } from "../sim/command.ts";
-import type { ConnectionId, Env, Process, ProcessInput } from "../sim/process.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { ConnectionId, Env, Process, ProcessInput } from "../bus/process.ts";
 import type { WriteRequest } from "../trace/lab-view.ts";
 import type { ResourceEvent } from "./events.ts";
 

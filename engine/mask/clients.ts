@@ -3,7 +3,7 @@
  * values of one length. Keys and names are not masked.
  */
 import { MalformedBytes } from "../base/bytes.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 import { type Bytes, fromArray, fromText, toArray } from "../systems/etcd/core/api/bytes.ts";
 import { isMethod, METHODS } from "../systems/etcd/core/api/methods.ts";
 import { decode, type Descriptor, encode, type ProtoField } from "../systems/etcd/core/api/proto.ts";

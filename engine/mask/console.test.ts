@@ -4,7 +4,7 @@ import { DEFAULT_CONFIG } from "../run/config.ts";
 import { Run } from "../run/run.ts";
 import type { RunToShare } from "../run/run-file.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { ConsoleInput, ProcessId } from "../sim/command.ts";
+import type { ConsoleInput, ProcessId } from "../bus/command.ts";
 import { accountIn } from "../systems/all/account.ts";
 import { terminalsOf } from "../systems/etcd/terminals.ts";
 import { hasSecrets, prepareRun } from "./prepare.ts";

@@ -1,5 +1,5 @@
 /** Replaces the console's passwords where they were typed. */
-import type { ConsoleInput, Recorded } from "../sim/command.ts";
+import type { ConsoleInput, Recorded } from "../bus/command.ts";
 import { finderOf, isSecret, MaskedText, type PasswordMasks } from "./passwords.ts";
 import { linesOf, partsOf, placesIn } from "./places.ts";
 import { commandsIn, lettersOf, textOf, type TypedCommand, withNested, type Word } from "./words.ts";

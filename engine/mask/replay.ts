@@ -3,10 +3,10 @@ import { type Micros, SECOND } from "../base/units.ts";
 import type { Branch } from "../run/branches.ts";
 import type { RunSpec } from "../run/config.ts";
 import type { SystemRegistry } from "../run/registry.ts";
-import type { Recorded } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
-import { InlineHost } from "../sim/host.ts";
-import { Simulator } from "../sim/simulator.ts";
+import type { Recorded } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
+import { InlineHost } from "../bus/host.ts";
+import { Simulator } from "../bus/simulator.ts";
 import { TraceHash } from "../trace/hash.ts";
 
 export type SpecifiedBranch = Branch & { readonly spec: RunSpec };

@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../base/units.ts";
 import type { Branches } from "../run/branches.ts";
 import type { RunSpec } from "../run/config.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 
 /** Who has brought a secret into the run: a real client, the console or a user's program. */
 export type SecretSource = "clients" | "console" | "program";

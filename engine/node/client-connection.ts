@@ -1,7 +1,7 @@
 /** One connection from an external client. Its calls become simulator commands, and responses are routed back. */
 import { performance } from "node:perf_hooks";
 import type { GatewayOutput } from "../gateway/protocol.ts";
-import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../sim/commands/outside.ts";
+import { NAME_LENGTH_MAX, type OutsideInput, TOKEN_LENGTH_MAX } from "../bus/commands/outside.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { EtcdError } from "../systems/etcd/core/api/errors.ts";
 import { WINDOW_UPDATE_BYTES } from "../systems/etcd/core/api/flow.ts";

@@ -6,7 +6,7 @@ import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { promisify } from "node:util";
-import { NAME_LENGTH_MAX } from "../sim/commands/outside.ts";
+import { NAME_LENGTH_MAX } from "../bus/commands/outside.ts";
 import { socketOwner } from "./socket-owners.ts";
 
 export interface ClientProcess {

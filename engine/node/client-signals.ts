@@ -1,7 +1,7 @@
 /** Mirrors the pause, resume and crash of a client's slot with SIGSTOP, SIGCONT and SIGKILL to its real process. */
 import type { StopObstacles } from "../gateway/faults/unreachable.ts";
 import type { ClientProcesses } from "../gateway/headless-run.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { type ClientProcess, UNKNOWN } from "./client-identity.ts";
 import type { ProcessTree } from "./process-tree.ts";
 

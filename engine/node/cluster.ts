@@ -12,7 +12,7 @@ import type { GatewayInput } from "../gateway/protocol.ts";
 import { gatewaySpec } from "../gateway/spec.ts";
 import type { RunToShare } from "../run/run-file.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { clientStopOf, type Fault } from "../verify/fault.ts";
 import { holds } from "../verify/predicate.ts";
 import { ClientSignals, stopObstacles } from "./client-signals.ts";

@@ -11,7 +11,7 @@ import type { GatewayInput } from "../gateway/protocol.ts";
 import { TestGrpcClient } from "../../e2e/fixtures/gateway/client.ts";
 import { headless, lease } from "../../e2e/fixtures/gateway/test-session.ts";
 import { runFileOf } from "../run/run-file.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";
 import { nameInTasklist, pidInNetstat } from "./client-identity.ts";
 import { startEtcd } from "./cluster.ts";

@@ -5,8 +5,8 @@
 import type { Socket } from "node:net";
 import { setImmediate } from "node:timers";
 import type { GatewayInput, GatewayOutput } from "../gateway/protocol.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { GRPC_OVERHEAD_BYTES } from "../sim/commands/outside.ts";
+import type { ProcessId } from "../bus/command.ts";
+import { GRPC_OVERHEAD_BYTES } from "../bus/commands/outside.ts";
 import { MAX_REQUEST_BYTES } from "../systems/etcd/core/api/check.ts";
 import { type EtcdRelease, NEWEST } from "../systems/etcd/core/releases.ts";
 import { SLOTS } from "../systems/etcd/external/view.ts";

@@ -2,7 +2,7 @@
  * Records which processes started a client. Each command of a shell script is a process of its own, so only their
  * ancestry tells a script that releases its lock from a rival that takes it away.
  */
-import { ENDED_MAX, LINEAGE_MAX } from "../sim/commands/outside.ts";
+import { ENDED_MAX, LINEAGE_MAX } from "../bus/commands/outside.ts";
 import { isRunning, UNKNOWN } from "./client-identity.ts";
 import { readProcess } from "./process-table.ts";
 

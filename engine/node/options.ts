@@ -1,11 +1,11 @@
 /** Validates the options shared by `lockstep --gateway`, `lockstep etcd` and `startEtcd`. */
 import * as v from "valibot";
-import { REQUEST_BYTES_MAX } from "../sim/commands/outside.ts";
+import { REQUEST_BYTES_MAX } from "../bus/commands/outside.ts";
 import { readTextFile } from "./text-file.ts";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
-import { MEMBERS_MAX } from "../sim/command.ts";
-import { integer } from "../sim/commands/ranges.ts";
+import { MEMBERS_MAX } from "../bus/command.ts";
+import { integer } from "../bus/commands/ranges.ts";
 import { UsageError } from "./usage.ts";
 
 const Options = v.strictObject(

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createSecureContext, type SecureContext, TLSSocket } from "node:tls";
 import type { EtcdOptions } from "../../bin/etcd.mjs";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { MEMBER_IDS } from "../systems/contract/cluster.ts";
 import { clientProcessAt } from "./client-identity.ts";
 import type { ConnectionManager } from "./connection-manager.ts";

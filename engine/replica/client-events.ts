@@ -1,7 +1,7 @@
 /** The trace events of the register's client. */
 import type { Micros } from "../base/units.ts";
 import type { Reason } from "../raft/events.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 export type ClientStep = "idle" | "connect" | "send" | "await" | "back-off";
 
@@ -47,7 +47,7 @@ export type ClientEvent =
     }
   | { readonly type: "read-refused" | "read-unknown"; readonly request: number; readonly why: Reason | ClientReason };
 
-declare module "../sim/events.ts" {
+declare module "../bus/events.ts" {
   interface Events {
     client: ClientEvent;
   }

@@ -4,8 +4,8 @@
  */
 import { type Rng, rngFromState, type RngState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
-import type { ConnectionId, Env, ForwardedCommand, Process, ProcessInput, Stamp } from "../sim/process.ts";
-import { nearest, running } from "../sim/timers.ts";
+import type { ConnectionId, Env, ForwardedCommand, Process, ProcessInput, Stamp } from "../bus/process.ts";
+import { nearest, running } from "../bus/timers.ts";
 import { type ChannelHost, type ChannelState, ClientChannel, type ClientConfig, type Task } from "./client-channel.ts";
 import type { ClientEvent } from "./client-events.ts";
 import type { Response } from "./protocol.ts";

@@ -2,7 +2,7 @@
 import type { Micros } from "../base/units.ts";
 import type { RaftEvent, Reason } from "../raft/events.ts";
 import type { EntryId, EntryType, HardState, LogIndex, NodeId, Term } from "../raft/types.ts";
-import type { RaftSettings } from "../sim/command.ts";
+import type { RaftSettings } from "../bus/command.ts";
 
 /** A log entry as the trace and the UI show it. */
 export interface EntryShown extends EntryId {
@@ -79,7 +79,7 @@ export type ReplicaEvent =
   | { readonly type: "request-refused"; readonly client: string; readonly request: number; readonly why: Reason }
   | { readonly type: "request-answered"; readonly client: string; readonly request: number; readonly index: LogIndex };
 
-declare module "../sim/events.ts" {
+declare module "../bus/events.ts" {
   interface Events {
     replica: ReplicaEvent;
   }

@@ -7,7 +7,7 @@ import { SPLICE_MIN } from "../base/spliced-bytes.ts";
 import { type ConfChange, confChangeProposal } from "../raft/conf-change.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { LogEntry, NodeId, Proposal } from "../raft/types.ts";
-import type { Stamp } from "../sim/process.ts";
+import type { Stamp } from "../bus/process.ts";
 import { encodeEnvelope, type Envelope, type Origin, requestKey, writeEnvelope } from "./envelope.ts";
 import type { RequestKey } from "./events.ts";
 import type { AppliedEntry, Service, ServiceTicket } from "./service.ts";

@@ -2,8 +2,8 @@
 import type { Micros } from "../base/units.ts";
 import type { Peer } from "../raft/peer.ts";
 import type { LogIndex } from "../raft/types.ts";
-import { engineRules, predates } from "../sim/engine-rules.ts";
-import type { Env, Stamp } from "../sim/process.ts";
+import { engineRules, predates } from "../bus/engine-rules.ts";
+import type { Env, Stamp } from "../bus/process.ts";
 import { ProposalBatcher } from "./proposals.ts";
 import type { Service, ServiceTicket } from "./service.ts";
 

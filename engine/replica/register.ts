@@ -4,8 +4,8 @@
 import { present } from "../base/assert.ts";
 import { ByteReader, ByteWriter, utf8Decode, utf8Encode } from "../base/bytes.ts";
 import type { Reason } from "../raft/events.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { ConnectionId } from "../sim/process.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { ConnectionId } from "../bus/process.ts";
 import { LogCommand } from "./command.ts";
 import type { RegisterMessage, Response } from "./protocol.ts";
 import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "./service.ts";

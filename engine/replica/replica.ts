@@ -27,9 +27,9 @@ import {
 } from "../raft/peer.ts";
 import type { TimerRule } from "../raft/timer-rule.ts";
 import type { EntryId, HardState, LogEntry, Message, NodeId, Snapshot } from "../raft/types.ts";
-import type { ProcessId, RaftSettings } from "../sim/command.ts";
-import type { DiskFile, Env, ForwardedCommand, Out, Process, ProcessInput, Stamp } from "../sim/process.ts";
-import { running } from "../sim/timers.ts";
+import type { ProcessId, RaftSettings } from "../bus/command.ts";
+import type { DiskFile, Env, ForwardedCommand, Out, Process, ProcessInput, Stamp } from "../bus/process.ts";
+import { running } from "../bus/timers.ts";
 import { Wal } from "../wal/wal.ts";
 import type { LogCommand } from "./command.ts";
 import { decodeEnvelope, envelopeOf, shownOf } from "./envelope.ts";

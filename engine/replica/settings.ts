@@ -1,7 +1,7 @@
 /** Applies a run's Raft settings to a peer. */
 import { type BrokenRules, isRaftRule } from "../raft/broken.ts";
 import type { Peer } from "../raft/peer.ts";
-import type { RaftSettings } from "../sim/command.ts";
+import type { RaftSettings } from "../bus/command.ts";
 
 export const NO_SETTINGS: RaftSettings = { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] };
 

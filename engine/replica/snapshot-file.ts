@@ -5,7 +5,7 @@
 import { ByteReader, ByteWriter, crc32c } from "../base/bytes.ts";
 import type { ByteSequence } from "../base/spliced-bytes.ts";
 import type { ConfState, EntryId, NodeId, Snapshot } from "../raft/types.ts";
-import type { DiskFile } from "../sim/process.ts";
+import type { DiskFile } from "../bus/process.ts";
 import { WalCorrupt } from "../wal/wal.ts";
 
 const HEAD_BYTES = 8;

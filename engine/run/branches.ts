@@ -1,7 +1,7 @@
 /** Branches of a run: command logs that share a prefix. */
 import { isEqual } from "../base/share.ts";
 import type { Micros } from "../base/units.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 import { comparePositions, type RunPosition } from "./position.ts";
 
 export const BRANCH_NAME_MAX = 60;

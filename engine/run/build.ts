@@ -1,7 +1,7 @@
 /** Builds the simplest simulation, a register replicated by Raft. Used by the first page, fuzzing and benchmarks. */
-import type { ProcessFactory } from "../sim/process.ts";
-import { buildFrom } from "../sim/program.ts";
-import type { SimulatorConfig } from "../sim/simulator.ts";
+import type { ProcessFactory } from "../bus/process.ts";
+import { buildFrom } from "../bus/program.ts";
+import type { SimulatorConfig } from "../bus/simulator.ts";
 import { simulatorConfigOf } from "../systems/contract/cluster.ts";
 import { REGISTER } from "../systems/register/system.ts";
 import type { RunSpec } from "./config.ts";

@@ -1,5 +1,5 @@
 /** The checkpoints of one branch: when to take the next one, and which to evict. */
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 import { divergenceOf } from "./branches.ts";
 import type { Checkpoint } from "./execution.ts";
 import { comparePositions, isAtOrBefore, NO_LIMIT } from "./position.ts";

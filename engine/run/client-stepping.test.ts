@@ -4,7 +4,7 @@ import { MS, SECOND } from "../base/units.ts";
 import type { LabSystem } from "../labs/config.ts";
 import { A, B, C, labOf, who } from "../labs/cases/parts.ts";
 import { mainThreadOf, moveKey } from "../labs/threads.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { debug } from "./client-stepping.ts";
 import type { DebugRequest } from "./debug-request.ts";
 import { labRunConfig } from "./labs.ts";

@@ -8,7 +8,7 @@ import { present } from "../base/assert.ts";
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import { isEndless } from "../labs/config.ts";
 import { isBlocked, mainThreadOf, moveKey } from "../labs/threads.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import type { LabClientView } from "../trace/lab-view.ts";
 import { type Debug, type DebugResult, type DebugTarget, type LocalSteps, STEP_SPAN } from "./debug-request.ts";
 import { comparePositions, NO_LIMIT } from "./position.ts";

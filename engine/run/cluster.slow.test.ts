@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
-import type { Command, MembershipStep, ProcessId } from "../sim/command.ts";
+import type { Command, MembershipStep, ProcessId } from "../bus/command.ts";
 import { isFault, type Delta, type Flight, type MemberView, type Note } from "../trace/view.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { Run } from "./run.ts";

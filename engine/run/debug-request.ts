@@ -1,6 +1,6 @@
 /** The requests of the lock debugger. `client-stepping.ts` carries them out. */
 import type { Micros } from "../base/units.ts";
-import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
+import type { Command, CommandRefusal, ProcessId, Recorded } from "../bus/command.ts";
 import type { LabSteps } from "./lab-steps.ts";
 import type { RunPosition } from "./position.ts";
 import type { LabConfig } from "../labs/config.ts";

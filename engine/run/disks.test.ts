@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../base/units.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { Run } from "./run.ts";
 import { ALL_SYSTEMS } from "./systems.ts";

@@ -5,8 +5,8 @@
 import { flatten } from "../base/spliced-bytes.ts";
 import type { LogIndex } from "../raft/types.ts";
 import { decodeSnapshot, isSnapshotFile } from "../replica/snapshot-file.ts";
-import { type DiskState, type FileState, sequenceOf } from "../sim/disk.ts";
-import type { Simulator } from "../sim/simulator.ts";
+import { type DiskState, type FileState, sequenceOf } from "../bus/disk.ts";
+import type { Simulator } from "../bus/simulator.ts";
 import type { DiskFileView, DiskView, RecordCounts } from "../trace/disk-view.ts";
 import { readRecord } from "../wal/record.ts";
 

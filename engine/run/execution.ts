@@ -2,9 +2,9 @@
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { Checks, type ChecksState } from "../invariants/checks.ts";
-import type { Command, ProcessId, Recorded } from "../sim/command.ts";
-import { InlineHost } from "../sim/host.ts";
-import { type Stopper, type TraceListener, Simulator, type SimulatorSnapshot } from "../sim/simulator.ts";
+import type { Command, ProcessId, Recorded } from "../bus/command.ts";
+import { InlineHost } from "../bus/host.ts";
+import { type Stopper, type TraceListener, Simulator, type SimulatorSnapshot } from "../bus/simulator.ts";
 import type { PartFold } from "../systems/contract/fold.ts";
 import { TraceHash, type TraceHashState } from "../trace/hash.ts";
 import type { RunSpec } from "./config.ts";

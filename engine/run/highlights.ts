@@ -1,6 +1,6 @@
 /** Looks ahead in a run for important events, so that Auto speed can slow down before they happen. */
 import type { Micros } from "../base/units.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 import { isFault, type Note } from "../trace/view.ts";
 import type { RunExecution } from "./execution.ts";
 import { NO_LIMIT } from "./position.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { MS } from "../base/units.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import type { RegisterCall } from "../trace/view.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
 import { Run } from "./run.ts";

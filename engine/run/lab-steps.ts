@@ -1,8 +1,8 @@
 /** Debugger support for lock labs: counts program steps and changes of the believed holder, and detects breakpoints. */
 import type { LabFold } from "../labs/fold/fold.ts";
 import { lineKey, mainThreadOf, moveKey, ownLinesOf } from "../labs/threads.ts";
-import type { TraceEvent } from "../sim/events.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 export interface BreakpointHit {
   readonly client: ProcessId;

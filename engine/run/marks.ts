@@ -4,10 +4,10 @@
  * changes (see `rerun.ts`).
  */
 import { assert } from "../base/assert.ts";
-import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../sim/command.ts";
-import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
-import { InlineHost } from "../sim/host.ts";
-import { Simulator } from "../sim/simulator.ts";
+import type { Command, LinkEnds, MessageId, ProcessId, Recorded } from "../bus/command.ts";
+import type { TraceEvent, SimulatorEvent } from "../bus/events.ts";
+import { InlineHost } from "../bus/host.ts";
+import { Simulator } from "../bus/simulator.ts";
 import type { RunSpec } from "./config.ts";
 import type { SystemRegistry } from "./registry.ts";
 

@@ -1,7 +1,7 @@
 /** Listens to a rerun and uses marks (see `marks.ts`) to match its messages to those of the original run. */
 import type { Micros } from "../base/units.ts";
-import type { MessageId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { MessageId } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { type MessageMark, type Sent, signatureKey, signatureOf } from "./marks.ts";
 
 export class MessageFinder {

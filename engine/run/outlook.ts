@@ -1,6 +1,6 @@
 /** Looks ahead in a run for the legs that will travel, so that the whole stack can give each its time. */
 import type { Micros } from "../base/units.ts";
-import type { Recorded } from "../sim/command.ts";
+import type { Recorded } from "../bus/command.ts";
 import type { PartFold } from "../systems/contract/fold.ts";
 import { ALARMS, BEAT, type Leg, type Outlook } from "../trace/leg.ts";
 import type { RunExecution } from "./execution.ts";

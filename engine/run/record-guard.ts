@@ -1,6 +1,6 @@
 // The interface through which a run's recording is limited in size (see `gateway/bounded-record.ts`).
 
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import type { RunPosition } from "./position.ts";
 import type { RunLimits } from "./run-file.ts";
 

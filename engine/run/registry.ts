@@ -5,8 +5,8 @@
  * `systems.ts` has the full registry.
  */
 import type { MachineCheck } from "../invariants/checks.ts";
-import type { ProcessFactory } from "../sim/process.ts";
-import type { Simulator, SimulatorConfig } from "../sim/simulator.ts";
+import type { ProcessFactory } from "../bus/process.ts";
+import type { Simulator, SimulatorConfig } from "../bus/simulator.ts";
 import type { PartStates } from "../systems/contract/fold.ts";
 import { REGISTER } from "../systems/register/system.ts";
 import type { DiskView } from "../trace/disk-view.ts";

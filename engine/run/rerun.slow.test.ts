@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { LAB_CASES } from "../labs/all-cases.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { recordOf } from "../story/record.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "./config.ts";
 import { markMessages } from "./marks.ts";

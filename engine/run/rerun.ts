@@ -10,9 +10,9 @@
  * second vote request from n1 to n2 that was sent after the third command". See `marks.ts`.
  */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { Command, CommandRefusal, MessageId, Recorded } from "../sim/command.ts";
-import { InlineHost } from "../sim/host.ts";
-import { Simulator } from "../sim/simulator.ts";
+import type { Command, CommandRefusal, MessageId, Recorded } from "../bus/command.ts";
+import { InlineHost } from "../bus/host.ts";
+import { Simulator } from "../bus/simulator.ts";
 import type { RunSpec } from "./config.ts";
 import { markMessages, messageIn, type MessageMark } from "./marks.ts";
 import { MessageFinder } from "./message-finder.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../base/assert.ts";
 import { MS, SECOND } from "../base/units.ts";
 import { RAFT_RULES } from "../raft/broken.ts";
-import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../sim/command.ts";
+import { BROKEN_RULES, type BrokenRule, type ProcessId } from "../bus/command.ts";
 import { fromRuleCase } from "../story/cases.ts";
 import { runPlot } from "../story/run-plot.ts";
 import { recordOf } from "../story/record.ts";

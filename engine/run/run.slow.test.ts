@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../base/units.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
-import { RecordedProcess } from "../sim/host.ts";
-import type { ProcessSpec } from "../sim/process.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
+import { RecordedProcess } from "../bus/host.ts";
+import type { ProcessSpec } from "../bus/process.ts";
 import { build } from "./build.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { Diverged } from "./execution.ts";

@@ -9,9 +9,9 @@
 import { assert } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
 import { EntryPool } from "../replica/entry-pool.ts";
-import type { Command, CommandRefusal, ProcessId, Recorded } from "../sim/command.ts";
-import type { AsyncHost } from "../sim/host.ts";
-import type { LinkCondition } from "../sim/network.ts";
+import type { Command, CommandRefusal, ProcessId, Recorded } from "../bus/command.ts";
+import type { AsyncHost } from "../bus/host.ts";
+import type { LinkCondition } from "../bus/network.ts";
 import type { DiskView } from "../trace/disk-view.ts";
 import type { PartChanges } from "../trace/part.ts";
 import type { Delta } from "../trace/view.ts";

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { MS, type Micros, SECOND } from "../base/units.ts";
 import { labOf, who } from "../labs/cases/parts.ts";
-import type { TraceEvent } from "../sim/events.ts";
-import { InlineHost } from "../sim/host.ts";
-import { Simulator } from "../sim/simulator.ts";
+import type { TraceEvent } from "../bus/events.ts";
+import { InlineHost } from "../bus/host.ts";
+import { Simulator } from "../bus/simulator.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "./config.ts";
 import { labRunConfig } from "./labs.ts";
 import { ALL_SYSTEMS } from "./systems.ts";

@@ -4,7 +4,7 @@ import { inMicros } from "../base/units.ts";
 import { labRunConfig } from "../run/labs.ts";
 import { C1 } from "../run/cases/case.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { codePositionAt } from "./code-position.ts";
 import { recordReplay } from "./record-replay.ts";
 import type { Replay } from "./replay.ts";

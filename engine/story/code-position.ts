@@ -1,6 +1,6 @@
 /** Chooses the client and the line that a story about a user's program shows at an instant. */
 import type { Micros } from "../base/units.ts";
-import { isDown } from "../sim/sim-process.ts";
+import { isDown } from "../bus/sim-process.ts";
 import { processName } from "../trace/names.ts";
 import type { ProgramReplay, ProgramSample } from "./lab-replay.ts";
 import type { Replay } from "./replay.ts";

@@ -9,8 +9,8 @@ import { RunExecution } from "../run/execution.ts";
 import { NO_LIMIT } from "../run/position.ts";
 import type { SystemRegistry } from "../run/registry.ts";
 import type { RecordedStory } from "../run/cases/case.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { replayOf, sampleIntervalOf } from "./excerpt.ts";
 import type { Replay, TimeSpan } from "./replay.ts";
 

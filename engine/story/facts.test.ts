@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { MS } from "../base/units.ts";
 import { N1, N2, N3 } from "../run/cases/case.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { holds, type Predicate } from "../verify/predicate.ts";
 import { all, any, type Fact, holdsAt, not } from "./facts.ts";
 import { runPlot } from "./run-plot.ts";

@@ -3,8 +3,8 @@
  * claims, and to decide when the user has solved a turn.
  */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { isDown } from "../sim/sim-process.ts";
+import type { ProcessId } from "../bus/command.ts";
+import { isDown } from "../bus/sim-process.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
 import type { Evaluators } from "./facts/evaluators.ts";
 import { instantsOf } from "./facts/instants.ts";

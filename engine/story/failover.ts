@@ -7,7 +7,7 @@ import { at as step } from "../labs/cases/parts.ts";
 import type { TimerRule } from "../raft/timer-rule.ts";
 import type { SystemRegistry } from "../run/registry.ts";
 import { atMs, C1, cluster, N1, N3, N4, N5, type StoryCommand } from "../run/cases/case.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { TIMINGS } from "../systems/contract/config.ts";
 import { Simulation } from "../verify/simulation.ts";
 import { faultsOf } from "../verify/story-steps.ts";

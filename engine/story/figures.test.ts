@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { crash, N1, N2, restart, timeOut } from "../run/cases/case.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { stepsOf } from "./cases.ts";
 import { chapterOf } from "./chapter.ts";
 import { all, firstAt, holdsAt, isDetailed, logOf, serversAt } from "./facts.ts";

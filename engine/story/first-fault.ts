@@ -1,6 +1,6 @@
 /** Decides where `lockstep open` starts a run. */
 import { inMicros, type Micros, MS, SECOND } from "../base/units.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { type AnnotatedRun, type Annotation, withTimes } from "./annotation.ts";
 
 /** Enough to see the state that the fault interrupts. */

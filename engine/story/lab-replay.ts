@@ -1,6 +1,6 @@
 /** The lock-lab part of a replay. It has the same shape for every backing system. */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { ClientDetail, LockRecord } from "../trace/close-up.ts";
 import type { LabClientView, HostRole, SessionView, VersionedRow } from "../trace/lab-view.ts";
 import type { Track } from "./track.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../base/units.ts";
 import { N1, N2, N3, N5 } from "../run/cases/case.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { layOut } from "./chapter.ts";
 import { commitsDiffer, type Fact, firstAt, instantsOf, isStale, clusterAt } from "./facts.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { SECOND } from "../base/units.ts";
 import { A, B, N2 } from "../labs/cases/parts.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { NARRATED_STORIES } from "./catalog.ts";
 import { chapterOf, layOut } from "./chapter.ts";
 import { ESSENTIALS } from "./course.ts";

@@ -1,6 +1,6 @@
 /** The part of a replay that explains single messages and votes. It is too large to ship, so only challenges have it. */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { Candidacy, Flight, Note, ViolationView } from "../trace/view.ts";
 import type { Track } from "./track.ts";
 

@@ -1,6 +1,6 @@
 import type { Micros } from "../base/units.ts";
-import type { Recorded } from "../sim/command.ts";
-import { NEVER } from "../sim/sim-process.ts";
+import type { Recorded } from "../bus/command.ts";
+import { NEVER } from "../bus/sim-process.ts";
 import { Simulation } from "../verify/simulation.ts";
 
 /** A simulation that executes recorded commands, each after the same event as in the original run. */

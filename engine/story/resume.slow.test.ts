@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { RunExecution } from "../run/execution.ts";
 import { NO_LIMIT } from "../run/position.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import { caseNamed } from "./cases.ts";
 import { recordOf } from "./record.ts";
 import { resume } from "./resume.ts";

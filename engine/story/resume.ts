@@ -6,7 +6,7 @@
 import { isEqual } from "../base/share.ts";
 import { inMicros, type Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../run/registry.ts";
-import type { Command, CommandRefusal, Recorded } from "../sim/command.ts";
+import type { Command, CommandRefusal, Recorded } from "../bus/command.ts";
 import type { SkippedFault } from "../verify/injector.ts";
 import { faultsOf } from "../verify/story-steps.ts";
 import { RecordedSimulation } from "./recorded-simulation.ts";

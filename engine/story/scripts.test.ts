@@ -4,7 +4,7 @@ import { SECOND } from "../base/units.ts";
 import { A, B, N1, N2 } from "../labs/cases/parts.ts";
 import { Run } from "../run/run.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import { replayOf } from "../../scripts/test/replays.ts";
 import { ALL_STORIES, NARRATED_STORIES } from "./catalog.ts";
 import { type Chapter, chapterOf, layOut } from "./chapter.ts";

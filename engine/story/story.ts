@@ -6,7 +6,7 @@ import type { Micros } from "../base/units.ts";
 import type { StoryStep } from "../labs/case.ts";
 import type { TimerRule } from "../raft/timer-rule.ts";
 import type { RunSpec } from "../run/config.ts";
-import type { Command, ProcessId, Recorded } from "../sim/command.ts";
+import type { Command, ProcessId, Recorded } from "../bus/command.ts";
 import type { PicturedSystem } from "../systems/all/views.ts";
 import type { RecordField } from "../trace/close-up.ts";
 import type { SceneClaim } from "./claims.ts";

@@ -1,6 +1,6 @@
 /** Builds the command that solves a turn when the user presses "Show me". */
 import type { Micros } from "../base/units.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
 import { activeLeader } from "./facts/server-state.ts";
 import type { Replay } from "./replay.ts";
 import type { UserTurn } from "./story.ts";

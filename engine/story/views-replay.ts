@@ -1,6 +1,6 @@
 /** The part of a replay from which the page's own view of any moment is rebuilt. Its times are the simulation's. */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { idleSpeedOf, picturedIn } from "../systems/all/views.ts";
 import { ALARMS, type Leg, type Outlook } from "../trace/leg.ts";
 import { paceLegs } from "../trace/leg-pace.ts";

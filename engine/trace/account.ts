@@ -3,7 +3,7 @@
  * replays, exports, the catalogue and the search read them, and decide only how to draw or word them.
  */
 import type { Micros } from "../base/units.ts";
-import { linkKey, type ProcessId } from "../sim/command.ts";
+import { linkKey, type ProcessId } from "../bus/command.ts";
 import type { CounterRead, Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
 import { BELIEFS, covers, type Span, type SpanKind } from "./spans.ts";
 import type { RegisterCall, RunScene } from "./view.ts";

@@ -3,7 +3,7 @@
  * client's latest requests, and the timer that it runs.
  */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { SessionView } from "./lab-view.ts";
 
 /** A time that runs out on a server's clock. `rate` is that clock's speed, which is 1 unless a fault has changed it. */

@@ -3,7 +3,7 @@
  *
  * It is parsed from the files, so it is fetched on demand (`Coordinator.disks`) and not sent with each frame.
  */
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 /**
  * The number of records of each kind in a segment. The kinds are those of etcd (server/storage/wal), without its CRC

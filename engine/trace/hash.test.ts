@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { EntryId, LogEntry, Message, NodeId } from "../raft/types.ts";
 import type { ReplicaEvent } from "../replica/events.ts";
-import type { ProcessId } from "../sim/command.ts";
-import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { TraceEvent, SimulatorEvent } from "../bus/events.ts";
 import { TraceHash } from "./hash.ts";
 
 const [N1, N2] = ["n1", "n2"] as readonly string[] as readonly [ProcessId, ProcessId];

@@ -6,7 +6,7 @@
  * membership change, which released runs lack. Not cryptographic.
  */
 import type { Micros } from "../base/units.ts";
-import type { TraceEvent, SimulatorEvent } from "../sim/events.ts";
+import type { TraceEvent, SimulatorEvent } from "../bus/events.ts";
 
 /** The two lanes and the time of the last event. */
 export type TraceHashState = readonly [number, number, Micros];

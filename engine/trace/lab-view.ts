@@ -6,7 +6,7 @@
  * the queue or identify an owner.
  */
 import { type Micros, SECOND } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { ProcessLiveness } from "./liveness.ts";
 
 /** One flow of control in a client's program: the main one, or a timer's. */

@@ -1,6 +1,6 @@
 /** The one definition of a cluster's configuration, quorum, leader and partitions, for the engine and for the page. */
-import { linkKey, type ProcessId } from "../sim/command.ts";
-import { isDown } from "../sim/sim-process.ts";
+import { linkKey, type ProcessId } from "../bus/command.ts";
+import { isDown } from "../bus/sim-process.ts";
 import type { HostRole } from "./lab-view.ts";
 import type { ConfView, MemberView, QuorumView } from "./view.ts";
 

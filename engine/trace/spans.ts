@@ -1,6 +1,6 @@
 /** A span is an interval in which one process was in one state. */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 
 export type SpanKind =
   /** A server leads, and reaches a quorum in its term. */

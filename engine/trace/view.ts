@@ -5,8 +5,8 @@
  * (`run/fold/`) is the only writer, and the page mirrors it with `applyDelta`.
  */
 import type { Micros } from "../base/units.ts";
-import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../sim/command.ts";
-import type { NoteCategory } from "../sim/note-category.ts";
+import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../bus/command.ts";
+import type { NoteCategory } from "../bus/note-category.ts";
 import type { Span } from "./spans.ts";
 import type { Timing } from "./timing.ts";
 import type { ProcessLiveness } from "./liveness.ts";

@@ -1,8 +1,8 @@
 /** Turns a fault's action into simulator commands. */
-import type { Command, LinkEnds, LinkQuality, ProcessId } from "../sim/command.ts";
-import type { CommandTemplate } from "../sim/commands/entry.ts";
-import { between } from "../sim/commands/links.ts";
-import type { OutsideInput } from "../sim/commands/outside.ts";
+import type { Command, LinkEnds, LinkQuality, ProcessId } from "../bus/command.ts";
+import type { CommandTemplate } from "../bus/commands/entry.ts";
+import { between } from "../bus/commands/links.ts";
+import type { OutsideInput } from "../bus/commands/outside.ts";
 import type { ClientCall } from "./client-call.ts";
 import type { Action, MessageAction } from "./fault.ts";
 import type { State } from "./state.ts";

@@ -1,5 +1,5 @@
 /** A request of an external client, and the patterns with which a trigger selects it. */
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { LockClaim } from "./state.ts";
 
 export interface ClientCall {

@@ -1,8 +1,8 @@
 /** The fault model. A fault is plain JSON: a trigger, an action and an optional duration. */
 import type { Micros } from "../base/units.ts";
 import type { MessageMatch } from "../labs/case.ts";
-import type { Command, ProcessId } from "../sim/command.ts";
-import type { CommandTemplate } from "../sim/commands/entry.ts";
+import type { Command, ProcessId } from "../bus/command.ts";
+import type { CommandTemplate } from "../bus/commands/entry.ts";
 import type { Predicate } from "./predicate.ts";
 import type { CallPattern } from "./client-call.ts";
 import { type FaultTarget, isClient, partsOf } from "./target.ts";

@@ -5,9 +5,9 @@ import { readFaults } from "../gateway/faults/file.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../run/config.ts";
 import { REGISTER_ONLY } from "../run/registry.ts";
 import { Run } from "../run/run.ts";
-import { type LinkQuality, linkKey, type ProcessId } from "../sim/command.ts";
-import { pick } from "../sim/commands/random-fault.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import { type LinkQuality, linkKey, type ProcessId } from "../bus/command.ts";
+import { pick } from "../bus/commands/random-fault.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import { TraceHash } from "../trace/hash.ts";
 import { Simulation } from "./simulation.ts";
 

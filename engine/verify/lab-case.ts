@@ -4,7 +4,7 @@ import { inMicros, SECOND } from "../base/units.ts";
 import { checkCase } from "../labs/case-check.ts";
 import type { LabCase } from "../labs/case.ts";
 import { labRunConfig } from "../run/labs.ts";
-import type { TraceListener } from "../sim/simulator.ts";
+import type { TraceListener } from "../bus/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import { mainCommand } from "./fault.ts";
 import type { SkippedFault } from "./injector.ts";

@@ -1,7 +1,7 @@
 /** Finds the message that a fault names among those sent in the current round. */
 import type { MessageMatch } from "../labs/case.ts";
-import type { MessageId, ProcessId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
+import type { MessageId, ProcessId } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
 import type { System } from "../systems/contract/system.ts";
 
 interface SentMessage {

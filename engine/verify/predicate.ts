@@ -1,6 +1,6 @@
 /** Statements about one simulation state. They trigger faults, and `temporal.ts` turns them into properties. */
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { LockClaim, ProcessStatus, State } from "./state.ts";
 
 export type Predicate =

@@ -1,7 +1,7 @@
 /** A member's Raft log, derived from the trace. It has every entry that the member has not compacted. */
 import { Tail } from "../base/tail.ts";
 import type { EntryShown } from "../replica/events.ts";
-import type { AnyEvent } from "../sim/events.ts";
+import type { AnyEvent } from "../bus/events.ts";
 
 export class TracedLog {
   /** Grows with every change, so that a reader can skip an unchanged log. */

@@ -4,7 +4,7 @@ import type { LabConfig } from "../labs/config.ts";
 import { A, B, labOf, N1, N2, who } from "../labs/cases/parts.ts";
 import { DEFAULT_CONFIG } from "../run/config.ts";
 import { labRunConfig } from "../run/labs.ts";
-import type { Command } from "../sim/command.ts";
+import type { Command } from "../bus/command.ts";
 import { commandsAt, type Fault } from "./fault.ts";
 import { not, type Predicate } from "./predicate.ts";
 import { run } from "./run.ts";

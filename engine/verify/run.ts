@@ -2,8 +2,8 @@
 import type { Micros } from "../base/units.ts";
 import type { SystemRegistry } from "../run/registry.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { Recorded } from "../sim/command.ts";
-import type { TraceListener, Simulator } from "../sim/simulator.ts";
+import type { Recorded } from "../bus/command.ts";
+import type { TraceListener, Simulator } from "../bus/simulator.ts";
 import type { LabView } from "../trace/lab-view.ts";
 import type { Checker } from "./checkers/checker.ts";
 import { createChecker } from "./checkers/create.ts";

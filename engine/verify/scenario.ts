@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { InvariantName } from "../invariants/violation.ts";
 import type { OutcomeExpectation } from "../labs/expectation.ts";
 import type { Anomaly } from "../run/cases/case.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { Predicate } from "./predicate.ts";
 import type { Schedule } from "./simulation.ts";
 import type { Temporal } from "./temporal.ts";

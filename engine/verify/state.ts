@@ -1,9 +1,9 @@
 /** The simulation state that predicates and targets read. It is derived from the trace and has no display limits. */
 import type { Micros } from "../base/units.ts";
 import type { ConfState, RaftRole } from "../raft/types.ts";
-import { linkKey, type ProcessId } from "../sim/command.ts";
-import type { TraceEvent } from "../sim/events.ts";
-import type { SimulatorConfig } from "../sim/simulator.ts";
+import { linkKey, type ProcessId } from "../bus/command.ts";
+import type { TraceEvent } from "../bus/events.ts";
+import type { SimulatorConfig } from "../bus/simulator.ts";
 import type { Bytes } from "../systems/etcd/core/api/bytes.ts";
 import type { MvccChange } from "../systems/etcd/core/mvcc/history.ts";
 import { type Cluster, hasQuorum, leaderOf } from "../trace/quorum.ts";

@@ -1,5 +1,5 @@
 /** The processes that a fault applies to. A target is resolved when the fault is injected. */
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { LockClaim, State } from "./state.ts";
 
 export type FaultTarget =

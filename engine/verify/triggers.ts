@@ -1,7 +1,7 @@
 /** Tracks when each kind of trigger is due. Times are the simulation's. */
 import { type Micros, MS } from "../base/units.ts";
-import type { TraceEvent } from "../sim/events.ts";
-import { NEVER } from "../sim/sim-process.ts";
+import type { TraceEvent } from "../bus/events.ts";
+import { NEVER } from "../bus/sim-process.ts";
 import { type ClientCall, matchesCall } from "./client-call.ts";
 import type { Trigger } from "./fault.ts";
 import { holds } from "./predicate.ts";

@@ -3,7 +3,7 @@ import { SECOND } from "../base/units.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../run/config.ts";
 import { REGISTER_ONLY } from "../run/registry.ts";
 import { Run } from "../run/run.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { createCoordinator } from "./coordinator.ts";
 import { WorkerHost } from "./worker-host.ts";
 

@@ -6,7 +6,7 @@ import { replayed, SPEC, TestSession } from "../../e2e/fixtures/gateway/test-ses
 import { FILE_LIMITS, runFileOf, type RunLimits } from "../run/run-file.ts";
 import type { Run } from "../run/run.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { ProcessId } from "../sim/command.ts";
+import type { ProcessId } from "../bus/command.ts";
 import { createCoordinator, type Enqueue } from "./coordinator.ts";
 
 const RUN_ID = "w";

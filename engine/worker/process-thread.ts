@@ -1,7 +1,7 @@
 /** The worker side of one simulated process. It holds all volatile state, which is lost when the worker terminates. */
 import { present } from "../base/assert.ts";
-import { describeError, NO_RNG, RecordedProcess } from "../sim/host.ts";
-import type { ProcessFactory } from "../sim/process.ts";
+import { describeError, NO_RNG, RecordedProcess } from "../bus/host.ts";
+import type { ProcessFactory } from "../bus/process.ts";
 import { ListSender } from "./lists.ts";
 import type { FromThread, ToThread } from "./thread.ts";
 

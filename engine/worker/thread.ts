@@ -1,7 +1,7 @@
 /** Messages between `WorkerHost` and a process's worker. A response carries the `call` number of its request. */
 import type { RngState } from "../base/rng.ts";
-import type { StepResult } from "../sim/host.ts";
-import type { ProcessInput, ProcessSpec, Stamp } from "../sim/process.ts";
+import type { StepResult } from "../bus/host.ts";
+import type { ProcessInput, ProcessSpec, Stamp } from "../bus/process.ts";
 
 export type ToThread =
   | { readonly type: "start"; readonly spec: ProcessSpec; readonly rng: RngState }

@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG, type RunSpec } from "../run/config.ts";
 import { labRunConfig } from "../run/labs.ts";
 import { Run } from "../run/run.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
-import type { ProcessId, Recorded } from "../sim/command.ts";
+import type { ProcessId, Recorded } from "../bus/command.ts";
 import { runLabCase } from "../verify/lab-case.ts";
 import { runProcessThread, type ThreadScope } from "./process-thread.ts";
 import { WorkerHost } from "./worker-host.ts";

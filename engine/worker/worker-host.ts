@@ -8,9 +8,9 @@
 import { present } from "../base/assert.ts";
 import type { RngState } from "../base/rng.ts";
 import type { RemoteHost } from "../run/run.ts";
-import type { ProcessId } from "../sim/command.ts";
-import { NO_RNG, RecordedProcess, type StepResult } from "../sim/host.ts";
-import type { ProcessFactory, ProcessInput, ProcessSpec, Stamp } from "../sim/process.ts";
+import type { ProcessId } from "../bus/command.ts";
+import { NO_RNG, RecordedProcess, type StepResult } from "../bus/host.ts";
+import type { ProcessFactory, ProcessInput, ProcessSpec, Stamp } from "../bus/process.ts";
 import { ListReceiver, withWholeLists } from "./lists.ts";
 import type { FromThread, ToThread } from "./thread.ts";
 

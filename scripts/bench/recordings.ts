@@ -4,7 +4,7 @@ import { MS, SECOND } from "../../engine/base/units.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../../engine/run/config.ts";
 import { Run } from "../../engine/run/run.ts";
 import { ALL_SYSTEMS } from "../../engine/run/systems.ts";
-import type { LinkQuality, ProcessId, Recorded } from "../../engine/sim/command.ts";
+import type { LinkQuality, ProcessId, Recorded } from "../../engine/bus/command.ts";
 import { recordOf } from "../../engine/story/record.ts";
 import { clientIds } from "../../engine/systems/contract/cluster.ts";
 

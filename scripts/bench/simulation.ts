@@ -4,9 +4,9 @@ import { MS, SECOND } from "../../engine/base/units.ts";
 import { build, simulatorConfig } from "../../engine/run/build.ts";
 import { DEFAULT_CONFIG } from "../../engine/run/config.ts";
 import { Run } from "../../engine/run/run.ts";
-import type { Command } from "../../engine/sim/command.ts";
-import { InlineHost } from "../../engine/sim/host.ts";
-import { Simulator } from "../../engine/sim/simulator.ts";
+import type { Command } from "../../engine/bus/command.ts";
+import { InlineHost } from "../../engine/bus/host.ts";
+import { Simulator } from "../../engine/bus/simulator.ts";
 import { clientIds } from "../../engine/systems/contract/cluster.ts";
 import { type Measurement, median, spread, stopwatch } from "./benchmark.ts";
 

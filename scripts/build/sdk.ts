@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { playerFileOf, SCRIPTS_PATH } from "../../app/shared/player/files.ts";
 import { UserError } from "../../bin/errors.mjs";
-import { CommandSchema } from "../../engine/sim/commands/schema.ts";
+import { CommandSchema } from "../../engine/bus/commands/schema.ts";
 import { ROOT, write } from "../lib/files.ts";
 import { runPackage, TOOLS } from "../lib/process.ts";
 import { bundleScript } from "../vite/bundle.ts";

@@ -14,7 +14,7 @@ const CONFIG = [".oxlintrc.json", "tsconfig.base.json", "engine/tsconfig.json"];
 const MODULES = [
   "app/shared/speed.ts",
   "app/playback/live/live-player.ts",
-  "engine/sim/command.ts",
+  "engine/bus/command.ts",
   "engine/trace/view.ts",
   "engine/node/testing.ts",
   "app/pages/page.ts",
@@ -91,7 +91,7 @@ describe("imports point one way", () => {
 
   it.each([
     ["the engine imports the app", "engine/raft/planted.ts", "../../app/shared/speed.ts", "layer: engine/raft"],
-    ["raft imports sim, if only a type", "engine/raft/planted.ts", "../sim/command.ts", "layer: engine/raft"],
+    ["raft imports the bus, if only a type", "engine/raft/planted.ts", "../bus/command.ts", "layer: engine/raft"],
     [
       "the app bypasses the engine's entry points",
       "app/views/planted.ts",

@@ -16,7 +16,7 @@ import {
   write,
 } from "../../../engine/run/cases/case.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import type { ProcessId } from "../../../engine/sim/command.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
 import { stepsOf } from "../../../engine/story/cases.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ETCD, etcdctl } from "../../../engine/story/scripts/etcd/parts.ts";

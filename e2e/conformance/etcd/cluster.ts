@@ -5,10 +5,10 @@
 import { type Micros, MS, SECOND } from "../../../engine/base/units.ts";
 import { DEFAULT_CONFIG } from "../../../engine/run/config.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import type { ProcessId } from "../../../engine/sim/command.ts";
-import { InlineHost } from "../../../engine/sim/host.ts";
-import type { Env, ProcessInput } from "../../../engine/sim/process.ts";
-import { Simulator } from "../../../engine/sim/simulator.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
+import { InlineHost } from "../../../engine/bus/host.ts";
+import type { Env, ProcessInput } from "../../../engine/bus/process.ts";
+import { Simulator } from "../../../engine/bus/simulator.ts";
 import type { EtcdOptions } from "../../../engine/systems/etcd/about.ts";
 import type { EtcdError } from "../../../engine/systems/etcd/core/api/errors.ts";
 import { watchBytes } from "../../../engine/systems/etcd/core/api/flow.ts";

@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../../../engine/base/units.ts";
 import { DEFAULT_CONFIG } from "../../../engine/run/config.ts";
 import { Run } from "../../../engine/run/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import type { Command, ConsoleInput, ProcessId } from "../../../engine/sim/command.ts";
+import type { Command, ConsoleInput, ProcessId } from "../../../engine/bus/command.ts";
 import { toText } from "../../../engine/systems/etcd/core/api/bytes.ts";
 import type { EtcdRelease } from "../../../engine/systems/etcd/core/releases.ts";
 

@@ -1,7 +1,7 @@
 /** What happens to blocks of the kinds that public tutorials have. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../engine/base/units.ts";
-import type { ProcessId } from "../../../engine/sim/command.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
 import { Reader } from "./reader.ts";
 
 const CERTIFICATES = "--cacert=/pki/ca.crt --cert=/pki/server.crt --key /pki/server.key";

@@ -5,7 +5,7 @@ import { A, labOf } from "../../../engine/labs/cases/parts.ts";
 import { LAB_REGISTRY, serverSpecs } from "../../../engine/labs/processes.ts";
 import { labRunConfig } from "../../../engine/run/labs.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import type { Env, Process, ProcessFactory } from "../../../engine/sim/process.ts";
+import type { Env, Process, ProcessFactory } from "../../../engine/bus/process.ts";
 import { simulatorConfigOf } from "../../../engine/systems/contract/cluster.ts";
 import type { ApiFrame, ApiRequest, ApiResponse } from "../../../engine/systems/kubernetes/core/api.ts";
 import { Simulation } from "../../../engine/verify/simulation.ts";

@@ -1,10 +1,10 @@
 /** Runs the steps of a recording on the simulated PostgreSQL servers. */
 import { present } from "../../../engine/base/assert.ts";
 import { MS, SECOND } from "../../../engine/base/units.ts";
-import type { Command, ProcessId } from "../../../engine/sim/command.ts";
-import { InlineHost } from "../../../engine/sim/host.ts";
-import type { Out, Process, ProcessInput, ProcessSpec } from "../../../engine/sim/process.ts";
-import { Simulator } from "../../../engine/sim/simulator.ts";
+import type { Command, ProcessId } from "../../../engine/bus/command.ts";
+import { InlineHost } from "../../../engine/bus/host.ts";
+import type { Out, Process, ProcessInput, ProcessSpec } from "../../../engine/bus/process.ts";
+import { Simulator } from "../../../engine/bus/simulator.ts";
 import { datagram } from "../../../engine/systems/postgres/core/failover-manager.ts";
 import {
   type PgClientMessage,

@@ -8,8 +8,8 @@
 import { present } from "../../../engine/base/assert.ts";
 import { flatten } from "../../../engine/base/spliced-bytes.ts";
 import { type Micros, MS, SECOND } from "../../../engine/base/units.ts";
-import type { ProcessId } from "../../../engine/sim/command.ts";
-import { InlineHost } from "../../../engine/sim/host.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
+import { InlineHost } from "../../../engine/bus/host.ts";
 import type {
   ConnectionId,
   DiskFile,
@@ -19,8 +19,8 @@ import type {
   ProcessInput,
   ProcessSpec,
   Stamp,
-} from "../../../engine/sim/process.ts";
-import { Simulator } from "../../../engine/sim/simulator.ts";
+} from "../../../engine/bus/process.ts";
+import { Simulator } from "../../../engine/bus/simulator.ts";
 import type { RedisPeer, RedisServerConfig } from "../../../engine/systems/redis/core/config.ts";
 import type { ClientCommand, Push, RedisServerMessage } from "../../../engine/systems/redis/core/protocol.ts";
 import { NEWEST } from "../../../engine/systems/redis/core/releases.ts";

@@ -2,7 +2,7 @@
  * The format of Redisson recordings (`docs/internals/recordings.md`). Times and durations are in milliseconds.
  */
 import type { LOCK } from "../../../engine/labs/locks/redisson/lock.ts";
-import type { ProcessId } from "../../../engine/sim/command.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
 
 export type RedissonHeader = {
   readonly op: "case";

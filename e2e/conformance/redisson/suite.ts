@@ -8,7 +8,7 @@ import { redissonLab } from "../../../engine/labs/locks/redisson/labs.ts";
 import { SENTINEL } from "../../../engine/labs/locks/redisson/library/driver.ts";
 import { at as doneAt } from "../../../engine/labs/cases/parts.ts";
 import { runLabCase } from "../../../engine/verify/lab-case.ts";
-import type { AnyEvent } from "../../../engine/sim/events.ts";
+import type { AnyEvent } from "../../../engine/bus/events.ts";
 import { clientOf } from "../../../engine/systems/contract/oracle.ts";
 import type { Suite } from "../suite.ts";
 import { linesOf } from "../trace-lines.ts";

@@ -6,10 +6,10 @@
 import { type Micros, MS, SECOND } from "../../../engine/base/units.ts";
 import type { NodeId } from "../../../engine/raft/types.ts";
 import { Replica } from "../../../engine/replica/replica.ts";
-import type { ProcessId } from "../../../engine/sim/command.ts";
-import { InlineHost } from "../../../engine/sim/host.ts";
-import type { ConnectionId, Env, Process, ProcessInput, ProcessSpec } from "../../../engine/sim/process.ts";
-import { Simulator } from "../../../engine/sim/simulator.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
+import { InlineHost } from "../../../engine/bus/host.ts";
+import type { ConnectionId, Env, Process, ProcessInput, ProcessSpec } from "../../../engine/bus/process.ts";
+import { Simulator } from "../../../engine/bus/simulator.ts";
 import type { ToClient, ToServer, ZkCall, ZkCredentials } from "../../../engine/systems/zookeeper/core/api.ts";
 import { NEWEST } from "../../../engine/systems/zookeeper/core/releases.ts";
 import { DEFAULT_ZOOKEEPER } from "../../../engine/systems/zookeeper/core/server.ts";

@@ -7,7 +7,7 @@ import { redissonLab } from "../../../engine/labs/locks/redisson/labs.ts";
 import { A, at, N1, N2, N3, seconds, who } from "../../../engine/labs/cases/parts.ts";
 import { crashAt, psql, sqlLab } from "../../../engine/labs/cases/postgres.ts";
 import type { StoryStep } from "../../../engine/labs/case.ts";
-import type { TraceEvent } from "../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../engine/bus/events.ts";
 import { caseNamed } from "../../../engine/story/cases.ts";
 import { plotOf } from "../../../engine/story/story.ts";
 import { scenarioOf } from "../../../engine/verify/lab-case.ts";

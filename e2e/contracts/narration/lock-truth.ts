@@ -6,7 +6,7 @@ import type { Micros, ProcessId } from "../../../engine/index.ts";
 import { isLock } from "../../../engine/labs/catalog.ts";
 import { clientIds, type LabConfig } from "../../../engine/labs/config.ts";
 import { oracleOf } from "../../../engine/labs/systems.ts";
-import type { TraceEvent } from "../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../engine/bus/events.ts";
 import type { Oracle } from "../../../engine/systems/contract/oracle.ts";
 
 export class LockTruth {

@@ -8,7 +8,7 @@ import { isAnsweredWrongly } from "../../../app/playback/replay/state.ts";
 import { rngFor } from "../../../engine/base/rng.ts";
 import { type Command, present, type ProcessId } from "../../../engine/index.ts";
 import { CARDS_MAX, cutOff, type ScriptedStory, type StoryScene } from "../../../engine/api/replay.ts";
-import { pick } from "../../../engine/sim/commands/random-fault.ts";
+import { pick } from "../../../engine/bus/commands/random-fault.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { IS_LONG_TIER } from "../../../scripts/test/sample.ts";
 import { problemsOf } from "./check.ts";

@@ -5,7 +5,7 @@ import { isEqual } from "../../../engine/base/share.ts";
 import { linkKey, type Micros, type ProcessId } from "../../../engine/index.ts";
 import { systemOf } from "../../../engine/labs/systems.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import type { TraceEvent } from "../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../engine/bus/events.ts";
 import type { Plot, RecordedAction } from "../../../engine/api/replay.ts";
 import { commandsAt } from "../../../engine/verify/fault.ts";
 import { holds } from "../../../engine/verify/predicate.ts";

@@ -7,7 +7,7 @@ import { A, B, N1 } from "../../../engine/labs/cases/parts.ts";
 import type { Plot, RecordedAction, Replay } from "../../../engine/api/replay.ts";
 import { RunExecution } from "../../../engine/run/execution.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
-import { ProcessClock } from "../../../engine/sim/clock.ts";
+import { ProcessClock } from "../../../engine/bus/clock.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { recordingAt, recordReplay } from "../../../engine/story/record-replay.ts";
 import { cut } from "../../../engine/story/scripts/locks/parts.ts";

@@ -1,9 +1,9 @@
 /** Grammar rules for the action in a fault line, such as "isolate the leader". */
 import { type Micros, MILLION, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../run/config.ts";
-import type { CommandMetadata, CommandTemplate } from "../../sim/commands/entry.ts";
-import { FSYNC_MAX, LATENCY_MAX } from "../../sim/commands/ranges.ts";
-import { COMMANDS } from "../../sim/commands/table.ts";
+import type { CommandMetadata, CommandTemplate } from "../../bus/commands/entry.ts";
+import { FSYNC_MAX, LATENCY_MAX } from "../../bus/commands/ranges.ts";
+import { COMMANDS } from "../../bus/commands/table.ts";
 import type { Action } from "../../verify/fault.ts";
 import type { FaultTarget } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";

@@ -1,6 +1,6 @@
 /** Grammar rules for the condition in a fault line, such as "a client holds the lock". */
 import { fromText } from "../../systems/etcd/core/api/bytes.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { keyText } from "../../systems/etcd/key-text.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
 import type { LockClaim, ProcessStatus } from "../../verify/state.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { gatewaySpec } from "../spec.ts";
 import { matchesCall } from "../../verify/client-call.ts";
 import { callTrigger } from "./call-trigger.ts";

@@ -1,5 +1,5 @@
 /** Grammar rules for the target in a fault line: members and clients. */
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { FaultTarget } from "../../verify/target.ts";
 import type { Forms } from "./parser.ts";
 

@@ -1,6 +1,6 @@
 /** Finds the faults that can never trigger, whatever the clients do with their keys and locks. */
 import { isEqual } from "../../base/share.ts";
-import type { Command, ProcessId } from "../../sim/command.ts";
+import type { Command, ProcessId } from "../../bus/command.ts";
 import { type Action, clientStopOf, mainCommand, type Trigger } from "../../verify/fault.ts";
 import { not, type Predicate } from "../../verify/predicate.ts";
 import { type FaultTarget, isClient, partsOf } from "../../verify/target.ts";

@@ -1,6 +1,6 @@
 /** The rules of a fault line that read one value: a duration, a percentage, a member's id or a name. */
 import { HOUR, type Micros, MS, SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { ParserInput, ParseMatch, GrammarRule } from "./parser.ts";
 import { FaultProblem } from "./problem.ts";
 

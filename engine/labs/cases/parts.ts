@@ -1,6 +1,6 @@
 /** Building blocks for lock stories: process ids, timed steps, and lab configurations with common defaults. */
 import { MS, SECOND } from "../../base/units.ts";
-import type { Command, ProcessId } from "../../sim/command.ts";
+import type { Command, ProcessId } from "../../bus/command.ts";
 import { DEFAULT_PARAMS, type LabClientSpec, type LabConfig, STEP_TIME, WARM_UP } from "../config.ts";
 import type { LockParams } from "../program.ts";
 import type { StoryAction, StoryStep } from "../case.ts";

@@ -1,6 +1,6 @@
 /** Building blocks for the cases of the PostgreSQL locks. */
 import { present } from "../../base/assert.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { PostgresOptions } from "../../systems/postgres/about.ts";
 import { declarationOf } from "../catalog.ts";
 import type { LabClientSpec, LabConfig } from "../config.ts";

@@ -1,7 +1,7 @@
 /** Tracks one lab client's view (threads, variables, liveness) from its trace events. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { LabClientView, Setback, ThreadView } from "../../trace/lab-view.ts";
 import type { LabEvent } from "../events.ts";
 import { isBlocked } from "../threads.ts";

@@ -4,8 +4,8 @@
  */
 import { present } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { AccountWriter } from "../../systems/contract/fold.ts";
 import type { Hold, LabClientView, Overlap, ResourceView, ResourceWrite } from "../../trace/lab-view.ts";
 import type { Note } from "../../trace/view.ts";

@@ -1,6 +1,6 @@
 /** Follows what the servers have granted: each hold's renewals, and why it ended. */
 import type { Micros } from "../../base/units.ts";
-import { isDown } from "../../sim/sim-process.ts";
+import { isDown } from "../../bus/sim-process.ts";
 import type { LockLossReason, QueueEntry } from "../../systems/contract/oracle.ts";
 import type { Hold, HoldEnding, LabClientView } from "../../trace/lab-view.ts";
 

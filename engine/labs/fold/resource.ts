@@ -1,7 +1,7 @@
 /** Folds the requests to the resource that a lock protects, and detects lost updates. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { ResourceView } from "../../trace/lab-view.ts";
 import { type LabConfig, RESOURCE } from "../config.ts";
 import { isSmaller } from "../resource.ts";

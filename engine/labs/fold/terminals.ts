@@ -1,5 +1,5 @@
 /** Keeps the latest output of a lab's terminals. */
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { TerminalOutput } from "../../systems/contract/terminal.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 

@@ -6,7 +6,7 @@ import type { RunNotice } from "../../gateway/notices.ts";
 import { bytesOf } from "../../../e2e/fixtures/gateway/client.ts";
 import { lease, replayed, SPEC, TestSession } from "../../../e2e/fixtures/gateway/test-session.ts";
 import { ALL_SYSTEMS } from "../../run/systems.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import * as m from "../../systems/etcd/core/api/messages.ts";
 import { type AnyMethod, isStream } from "../../systems/etcd/core/api/methods.ts";
 import { create } from "../../systems/etcd/core/api/proto.ts";

@@ -8,7 +8,7 @@
 import { assert } from "../../base/assert.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import type { InvariantName } from "../../invariants/violation.ts";
-import type { BrokenRule, Command, ProcessId, RaftSettings, Recorded } from "../../sim/command.ts";
+import type { BrokenRule, Command, ProcessId, RaftSettings, Recorded } from "../../bus/command.ts";
 import { DEFAULT_CONFIG, type RunConfig, type RunSpec } from "../config.ts";
 
 /** A visible failure, whether or not an invariant check caught its cause. */

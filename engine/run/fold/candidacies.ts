@@ -1,7 +1,7 @@
 /** Tracks each candidacy and the answer of every voter. A candidacy outlives its election, so that it can be explained. */
 import type { Micros } from "../../base/units.ts";
 import type { VoteDetails } from "../../raft/events.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import type { Timing } from "../../systems/contract/config.ts";
 import { CANDIDACIES_KEPT, type Candidacy, type MemberView, type VoteView } from "../../trace/view.ts";
 import { reasonParams } from "./notes.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { ClientEvent } from "../../replica/client.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 import { Clients, newClient } from "./clients.ts";
 import { Notes } from "./notes.ts";
 

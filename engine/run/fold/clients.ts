@@ -1,8 +1,8 @@
 /** Reduces trace events to the view of each client: its current step, and the outcome and fate of its requests. */
 import type { Micros } from "../../base/units.ts";
 import type { ReplicaEvent, RequestKey } from "../../replica/events.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import type { ClientView, MemberView, RegisterCall } from "../../trace/view.ts";
 import type { Logs } from "./logs.ts";
 import { type Notes, reasonParams } from "./notes.ts";

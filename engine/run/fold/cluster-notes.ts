@@ -1,4 +1,4 @@
-import type { NoteCategories } from "../../sim/note-category.ts";
+import type { NoteCategories } from "../../bus/note-category.ts";
 
 /** The category of each note that any cluster can produce. Commands and systems define further notes. */
 export const CLUSTER_NOTES = {

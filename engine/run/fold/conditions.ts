@@ -1,8 +1,8 @@
 /** Reduces trace events to the cluster's environment: cut links, slow links and disks, and member settings. */
 import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
-import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../bus/command.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
 import { type Timing, timingOf } from "../../systems/contract/config.ts";
 import { sidesOf } from "../../trace/quorum.ts";

@@ -2,7 +2,7 @@
 import { unreachable } from "../../base/assert.ts";
 import type { Message } from "../../raft/types.ts";
 import type { ServiceMessage } from "../../replica/replica.ts";
-import type { TcpSegment } from "../../sim/events.ts";
+import type { TcpSegment } from "../../bus/events.ts";
 import { type Described, type DescribeData, plain } from "../../systems/contract/describe.ts";
 
 const SHOWN_ENTRIES = 8;

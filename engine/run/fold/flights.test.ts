@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import { Flights } from "./flights.ts";
 
 const [N1, N2] = ["n1", "n2"] as readonly string[] as readonly [ProcessId, ProcessId];

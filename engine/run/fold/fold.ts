@@ -8,7 +8,7 @@
  */
 import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import { memberIds } from "../../systems/contract/cluster.ts";
 import type { AccountWriter, PartFold, PartStates } from "../../systems/contract/fold.ts";
 import type { PartChanges } from "../../trace/part.ts";

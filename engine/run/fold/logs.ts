@@ -2,7 +2,7 @@
 import { assert, present } from "../../base/assert.ts";
 import { Tail, type TailState } from "../../base/tail.ts";
 import type { EntryShown } from "../../replica/events.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { LOG_WINDOW, type LogCell, type LogChange } from "../../trace/view.ts";
 
 interface Log {

@@ -2,8 +2,8 @@
 import type { Micros } from "../../base/units.ts";
 import type { ConfState, NodeId } from "../../raft/types.ts";
 import type { EntryShown, ReplicaEvent } from "../../replica/events.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent, SimulatorEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent, TraceEvent, SimulatorEvent } from "../../bus/events.ts";
 import { type Ballot, type ConfView, type MemberView, newMember, type TimerView } from "../../trace/view.ts";
 import type { Clients } from "./clients.ts";
 import type { Logs } from "./logs.ts";

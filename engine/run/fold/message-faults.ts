@@ -1,6 +1,6 @@
 /** Adds the faults on single messages to a lock lab's account, as faults of the client that waits for them. */
-import type { MessageId, ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { MessageId, ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { Flights } from "./flights.ts";
 import type { Notes } from "./notes.ts";
 import type { Spans } from "./spans.ts";

@@ -1,7 +1,7 @@
 /** Collects the most recent notes: the lines of the UI's event log, each a message key with parameters. */
 import type { EntryId } from "../../raft/types.ts";
-import { commandNotes } from "../../sim/commands/handlers.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import { commandNotes } from "../../bus/commands/handlers.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import { type Note, NOTES_KEPT, type NoteContent } from "../../trace/view.ts";
 import { CLUSTER_NOTES } from "./cluster-notes.ts";
 

@@ -1,5 +1,5 @@
 /** The system-specific additions to the view of members, logs and messages. */
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { CloseUp } from "../../systems/contract/close-up.ts";
 import type { ClusterConfig } from "../../systems/contract/config.ts";
 import type { PartFold, PartFolds, PartStates } from "../../systems/contract/fold.ts";

@@ -1,6 +1,6 @@
 /** Tracks lost disks and restores from backup, so that the page can offer recovery actions. */
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 import type { MemberView, RecoveryView } from "../../trace/view.ts";
 
 export const NO_RECOVERY: RecoveryView = { lost: [], restoreCount: 0 };

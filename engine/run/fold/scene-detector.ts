@@ -4,8 +4,8 @@
  * This is part of the trace reducer, so the events are the same after any replay or seek.
  */
 import { type Micros, MS } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
 import { type Cluster, newestConf, quorumOf } from "../../trace/quorum.ts";
 import { isFault, type MemberView, type Note, type QuorumView, type RunScene, latestScenes } from "../../trace/view.ts";

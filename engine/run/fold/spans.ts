@@ -1,6 +1,6 @@
 /** Keeps the account's spans. A process has at most one open span in each slot, such as its role or its liveness. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { Span, SpanContent } from "../../trace/spans.ts";
 import { TrackedMap } from "../../trace/tracked-map.ts";
 

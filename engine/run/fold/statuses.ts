@@ -1,7 +1,7 @@
 /** Derives who leads and which faults are in effect, as the cluster's status and as spans of the account. */
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
-import { isDown } from "../../sim/sim-process.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
+import { isDown } from "../../bus/sim-process.ts";
 import type { Span, SpanContent } from "../../trace/spans.ts";
 import { type Cluster, hasQuorum, isIsolated, isQuorum, leaderOf, linked, newestConf } from "../../trace/quorum.ts";
 import type { ClusterStatus, MemberView } from "../../trace/view.ts";

@@ -1,6 +1,6 @@
 /** A challenge, once its file has been read. docs/reference/challenges.md describes the file. */
 import type { LabConfig } from "../../labs/config.ts";
-import type { Command } from "../../sim/command.ts";
+import type { Command } from "../../bus/command.ts";
 import type { FailureKind } from "../../verify/search/lab-types.ts";
 import type { CardRow } from "../../verify/search/report-card.ts";
 import type { Fact } from "../facts.ts";

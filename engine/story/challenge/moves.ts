@@ -2,7 +2,7 @@
 import { isEqual } from "../../base/share.ts";
 import { inMicros, type Micros, SECOND } from "../../base/units.ts";
 import type { RunConfig } from "../../run/config.ts";
-import { type Command, type ProcessId, processIds } from "../../sim/command.ts";
+import { type Command, type ProcessId, processIds } from "../../bus/command.ts";
 import { cutsAt } from "../../trace/account.ts";
 import { holdsAt, storeAt } from "../facts.ts";
 import type { RecordedAction, Replay } from "../replay.ts";

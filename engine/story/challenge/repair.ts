@@ -1,7 +1,7 @@
 /** Judges a "Fix it" challenge by a search: its cells must read "Held", and the clients must still do their work. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { LabConfig } from "../../labs/config.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { LabFaultKind, LabTrialResult } from "../../verify/search/lab-types.ts";
 import { hasThrown, type PlacedCell, reportCardOf, type SearchResults } from "../../verify/search/report-card.ts";
 import type { FixChallenge, Setting } from "./challenge.ts";

@@ -1,6 +1,6 @@
 /** Compares a solution's run with the run of the same moves with its rules on. */
 import { inMicros, type Micros } from "../../base/units.ts";
-import type { BrokenRule } from "../../sim/command.ts";
+import type { BrokenRule } from "../../bus/command.ts";
 import type { Note } from "../../trace/view.ts";
 import { type Commit, commitsAt } from "../facts/safety.ts";
 import type { Replay } from "../replay.ts";

@@ -1,6 +1,6 @@
 /** The state of a lab's programs at an instant. The first page draws it without loading the facts' evaluators. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { cutsAt, leaderAt, spansAt } from "../../trace/account.ts";
 import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";

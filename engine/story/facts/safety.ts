@@ -1,6 +1,6 @@
 /** Facts about what Raft must prevent. They name no server and no value, so every way to get there counts. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { LogCell } from "../../trace/view.ts";
 import { type Replay, valueAt } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";

@@ -1,6 +1,6 @@
 /** The state of the servers at an instant. The first page draws it without loading the facts' evaluators. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { cutsAt, leaderAt, spansAt } from "../../trace/account.ts";
 import { type ClusterState, type MemberState, reachedBy } from "../../trace/quorum.ts";
 import type { ConfView, LogCell } from "../../trace/view.ts";

@@ -1,6 +1,6 @@
 /** Facts about Raft servers and their logs. */
 import { type Micros, MS } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { cutsAt, spansAt } from "../../trace/account.ts";
 import { majority } from "../../trace/quorum.ts";
 import type { FlightKind, MemberRole, RegisterCall } from "../../trace/view.ts";

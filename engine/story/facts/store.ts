@@ -1,6 +1,6 @@
 /** Facts about etcd's key-value store and the etcdctl console. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
 import type { Evaluators } from "./evaluators.ts";

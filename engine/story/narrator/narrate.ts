@@ -1,5 +1,5 @@
 /** The one narrator: it words the account's events for sandboxes, stories, captions, the search and the command line. */
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { type Account, nameIn } from "../../trace/account.ts";
 import { ENSEMBLE } from "./ensemble.ts";
 import { FAULTS } from "./faults.ts";

@@ -1,4 +1,4 @@
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { Account } from "../../trace/account.ts";
 import type { Note, QuorumView } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";

@@ -1,5 +1,5 @@
 /** Finds the error messages that a run's clients receive, because people search for a case by pasting one. */
-import type { AnyEvent } from "../../sim/events.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 
 /** The variables in which the lock programs show an error or a warning. */
 const ERROR_VARIABLES = new Set(["error", "exception", "told"]);

@@ -4,7 +4,7 @@ import { declarationOf, isLock, namesOf } from "../../labs/catalog.ts";
 import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import { clientName } from "../../trace/names.ts";
 import { variableOf } from "../../labs/threads.ts";
-import { isDown } from "../../sim/sim-process.ts";
+import { isDown } from "../../bus/sim-process.ts";
 import { type Account, holdAt, spansAt } from "../../trace/account.ts";
 import type { LabView, ResourceWrite } from "../../trace/lab-view.ts";
 import { joined } from "../../trace/spans.ts";

@@ -1,8 +1,8 @@
 /** Follows one lock client through the trace: its latest requests, the responses that have reached it, and its timer. */
 import type { Parts } from "../../run/fold/parts.ts";
-import { ProcessClock } from "../../sim/clock.ts";
-import type { MessageId, ProcessId } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import { ProcessClock } from "../../bus/clock.ts";
+import type { MessageId, ProcessId } from "../../bus/command.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import { type CloseUp, rateOf, type ShortRequest, type TimerReader } from "../../systems/contract/close-up.ts";
 import type { ClientDetail, Exchange, RequestResult } from "../../trace/close-up.ts";
 import { RESOURCE } from "../../labs/config.ts";

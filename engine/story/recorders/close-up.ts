@@ -1,8 +1,8 @@
 /** Records the details of the close-up of two clients: the lock's record, and each client's requests and timer. */
 import type { Micros } from "../../base/units.ts";
 import type { Parts } from "../../run/fold/parts.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { CloseUp } from "../../systems/contract/close-up.ts";
 import type { ClientDetail, Expiry, LockRecord, RecordFields, RecordOwner } from "../../trace/close-up.ts";
 import type { CloseUpReplay } from "../lab-replay.ts";

@@ -1,7 +1,7 @@
 /** Follows the clients of a user's program through its source. The view forgets a client's line when it crashes or ends. */
 import { lineOfStep } from "../../labs/own/source.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 
 interface Position {
   /** The lines of the unfinished threads, in the order in which they last moved. */

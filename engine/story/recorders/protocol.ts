@@ -1,8 +1,8 @@
 /** Records every message, note and vote of a run. */
 import type { Micros } from "../../base/units.ts";
 import type { ViewSample } from "../../run/fold/fold.ts";
-import type { MessageId, ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { MessageId, ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { Candidacy, Flight, Note, ViolationView } from "../../trace/view.ts";
 import type { ProtocolReplay, RecordedFlight } from "../protocol-replay.ts";
 import { appendIfChanged, type TrackWriter } from "./track-writer.ts";

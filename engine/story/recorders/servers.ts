@@ -3,7 +3,7 @@ import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import type { Micros } from "../../base/units.ts";
 import type { EntryShown } from "../../replica/events.ts";
 import { cellOf } from "../../run/fold/logs.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { LogCell, MemberView } from "../../trace/view.ts";
 import type { TracedLog } from "../../verify/raft-log.ts";
 import type { LogTail, ServerReplay, ServerSample } from "../replay.ts";

@@ -4,7 +4,7 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { ViewSample } from "../../run/fold/fold.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import { leaseHex, NO_LEASE } from "../../systems/etcd/core/api/ids.ts";
 import type { MvccChange } from "../../systems/etcd/core/mvcc/history.ts";
 import { ConsoleScreen, emptyConsole } from "../../systems/etcd/fold/screen.ts";
@@ -14,7 +14,7 @@ import type { State } from "../../verify/state.ts";
 import type { Replay } from "../replay.ts";
 import type { StoreReplay } from "../store-replay.ts";
 import { type ClientLine, UserRequests } from "./user-requests.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { terminalName, terminalOf } from "../../systems/etcd/terminals.ts";
 
 type Lists = { [Name in Exclude<keyof StoreReplay, "lines">]: StoreReplay[Name][number][] };

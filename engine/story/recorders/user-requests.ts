@@ -3,8 +3,8 @@
  * of the background workload, and describes a real client's requests and responses as console lines.
  */
 import type { RequestKey } from "../../replica/events.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { Bytes } from "../../systems/etcd/core/api/bytes.ts";
 import type { ClientFrame, ServerFrame } from "../../systems/etcd/core/api/methods.ts";
 import type { CallId } from "../../systems/etcd/core/events.ts";

@@ -4,7 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { RunSpec } from "../../run/config.ts";
 import { Fold } from "../../run/fold/fold.ts";
 import type { SystemRegistry } from "../../run/registry.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import { picturedIn } from "../../systems/all/views.ts";
 import type { Delta, MemberView, ViolationView } from "../../trace/view.ts";
 import type { TimeSpan } from "../track.ts";

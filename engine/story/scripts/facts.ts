@@ -1,5 +1,5 @@
 /** Builders for the facts about servers and processes that many scripts use. */
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { all, type Fact, not } from "../facts.ts";
 
 export const LEADERLESS: Fact = { is: "leaderless" };

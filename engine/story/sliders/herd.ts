@@ -1,6 +1,6 @@
 /** The slider on the herd effect. */
 import { present } from "../../base/assert.ts";
-import { processIds } from "../../sim/command.ts";
+import { processIds } from "../../bus/command.ts";
 import { all, type Fact, firstAt, wakeUpsAt } from "../facts.ts";
 import { NEVER_TWO } from "../scripts/locks/parts.ts";
 import { herdOf } from "../scripts/locks/thundering-herd.ts";

@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { MS } from "../../base/units.ts";
 import { cluster, crash, N1, STEADY, timeOut, write } from "../../run/cases/case.ts";
-import { type ProcessId, processIds } from "../../sim/command.ts";
+import { type ProcessId, processIds } from "../../bus/command.ts";
 import { stepsOf } from "../cases.ts";
 import { never } from "../claims.ts";
 import { all, firstAt } from "../facts.ts";

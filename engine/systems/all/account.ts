@@ -1,7 +1,7 @@
 /** Assembles the account from a run's view, in the page for a live run and in the engine for everything else. */
 import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import { clientName } from "../../trace/names.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { etcdAccount, etcdClientName } from "../etcd/account.ts";
 import type { Account } from "../../trace/account.ts";
 import { applyPart, type PartsShown } from "../../trace/part.ts";

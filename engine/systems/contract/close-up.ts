@@ -1,8 +1,8 @@
 /** Reads the details of the close-up from a run's trace. A lock that has them exports one from its `close-up.ts`. */
 import { type Micros, MILLION } from "../../base/units.ts";
-import type { ClockState } from "../../sim/clock.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent, TraceEvent } from "../../sim/events.ts";
+import type { ClockState } from "../../bus/clock.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import type { ClientTimer, LockRecord, RequestResult } from "../../trace/close-up.ts";
 
 /** It gets none of the clients' events, so no client's belief can reach the record. */

@@ -2,9 +2,9 @@
 import type { Micros } from "../../base/units.ts";
 import type { NodeId } from "../../raft/types.ts";
 import type { ReplicaConfig } from "../../replica/replica.ts";
-import { MEMBERS_MAX, type ProcessId, processIds, type RaftSettings } from "../../sim/command.ts";
-import type { ProcessSpec } from "../../sim/process.ts";
-import type { SimulatorConfig } from "../../sim/simulator.ts";
+import { MEMBERS_MAX, type ProcessId, processIds, type RaftSettings } from "../../bus/command.ts";
+import type { ProcessSpec } from "../../bus/process.ts";
+import type { SimulatorConfig } from "../../bus/simulator.ts";
 import { type ClusterConfig, timingOf } from "./config.ts";
 
 /** etcd's defaults (10,000, with 5,000 kept) suit a server. A lower value lets the user see compaction sooner. */

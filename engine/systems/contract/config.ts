@@ -2,7 +2,7 @@
 import { MS } from "../../base/units.ts";
 import type { InvariantName } from "../../invariants/violation.ts";
 import type { TimerRule } from "../../raft/timer-rule.ts";
-import type { DiskQuality, LinkQuality, ProcessId } from "../../sim/command.ts";
+import type { DiskQuality, LinkQuality, ProcessId } from "../../bus/command.ts";
 import type { Timing } from "../../trace/timing.ts";
 import type { OptionSpecs, OptionValues } from "./options.ts";
 

@@ -3,8 +3,8 @@
  * system implements one, and each lock selects one in its `oracle.ts`.
  */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { QueuePlace, SessionView, VersionedRow } from "../../trace/lab-view.ts";
 
 /** One entry in a lock's queue, according to the servers. */

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, expectTypeOf, it } from "vitest";
 import { LAB_PROGRAMS } from "../../labs/processes.ts";
-import type { SimCore } from "../../sim/core.ts";
-import type { Out } from "../../sim/process.ts";
+import type { SimCore } from "../../bus/core.ts";
+import type { Out } from "../../bus/process.ts";
 import { BACKING_SYSTEMS } from "../all/about.ts";
 import { CLUSTER_SYSTEMS } from "../all/running.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
-const MACHINERY = ["sim", "replica", "trace", "invariants", "systems/contract", "labs", "run", "worker"].map(
+const MACHINERY = ["bus", "replica", "trace", "invariants", "systems/contract", "labs", "run", "worker"].map(
   (folder) => `engine/${folder}/`,
 );
 /** What is about one lock or one story, and what chooses a page and its panels. */

@@ -30,7 +30,7 @@ export interface TerminalOutput {
   readonly prompt: string | null;
 }
 
-declare module "../../sim/events.ts" {
+declare module "../../bus/events.ts" {
   interface Events {
     terminal: TerminalOutput;
   }

@@ -5,7 +5,7 @@ import { eventsOf, id, lease, N1, N2, N3, PLAIN, ProbedCluster } from "../../../
 import { DEFAULT_CONFIG, type RunConfig } from "../../run/config.ts";
 import { Run } from "../../run/run.ts";
 import { ALL_SYSTEMS } from "../../run/systems.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { fuzzCluster } from "../../verify/fuzz/cluster.ts";
 import type { EtcdError } from "./core/api/errors.ts";
 import { WINDOW_BYTES } from "./core/api/flow.ts";

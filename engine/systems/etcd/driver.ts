@@ -2,8 +2,8 @@
  * The etcd client for lab programs: unary calls, a single keep-alive like jetcd's `keepAliveOnce`, and watch events.
  */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { Env, ProcessInput, Stamp } from "../../sim/process.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { Env, ProcessInput, Stamp } from "../../bus/process.ts";
 import { type Driver, type DriverOutcome, NO_OUTCOMES } from "../contract/driver.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import type { LeaseId } from "./core/api/ids.ts";

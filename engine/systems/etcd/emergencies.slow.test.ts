@@ -5,7 +5,7 @@ import { id, N2, N3 } from "../../../e2e/conformance/etcd/probe.ts";
 import { DEFAULT_CONFIG, type RunSpec } from "../../run/config.ts";
 import { Run } from "../../run/run.ts";
 import { ALL_SYSTEMS } from "../../run/systems.ts";
-import type { Command, ConsoleInput } from "../../sim/command.ts";
+import type { Command, ConsoleInput } from "../../bus/command.ts";
 import type { EtcdOptions } from "./about.ts";
 import { fillLine, joinLine, restoreLine, saveLine } from "./core/ctl/server/command-lines.ts";
 import { NEWEST, RELEASES } from "./core/releases.ts";

@@ -1,5 +1,5 @@
 /** English for etcd's codes: notes, rules, and the states of leases, watches and requests. */
-import type { StringsFor } from "../../sim/note-category.ts";
+import type { StringsFor } from "../../bus/note-category.ts";
 import type { ETCD_NOTES } from "./notes.ts";
 
 export const enEtcd = {

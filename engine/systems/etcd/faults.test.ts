@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
 import { lease, N1, N2, N3, ProbedCluster } from "../../../e2e/conformance/etcd/probe.ts";
 import { DEFAULT_CONFIG } from "../../run/config.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { etcdError } from "./core/api/errors.ts";
 import type * as m from "./core/api/messages.ts";
 

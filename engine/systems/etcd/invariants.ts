@@ -3,7 +3,7 @@ import { mixString } from "../../base/hash.ts";
 import type { ClusterModel } from "../../invariants/cluster.ts";
 import type { MemberModel } from "../../invariants/member.ts";
 import { violated, type ViolatedInvariant } from "../../invariants/violation.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 
 type EventOf<Type extends AnyEvent["type"]> = Extract<AnyEvent, { type: Type }>;
 

@@ -1,6 +1,6 @@
 /** Records the number of leases over time and their extensions by new leaders, for story expectations. */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { LeaseFacts } from "../contract/system.ts";
 
 export class EtcdLeaseFacts implements LeaseFacts {

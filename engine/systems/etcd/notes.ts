@@ -1,5 +1,5 @@
 /** The names and categories of etcd's event log notes. The type checker requires a string for each in `en.ts`. */
-import type { NoteCategories } from "../../sim/note-category.ts";
+import type { NoteCategories } from "../../bus/note-category.ts";
 
 export const ETCD_NOTES = {
   "etcd-alarm": "news",

@@ -2,8 +2,8 @@
 import { SECOND } from "../../base/units.ts";
 import type { LeaseId } from "./core/api/ids.ts";
 import type { ResponseOf, ServerFrame } from "./core/api/methods.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import {
   clientOf,
   type Countdown,

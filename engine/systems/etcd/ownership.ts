@@ -5,7 +5,7 @@
  * branch that was not taken, therefore has no effect on it.
  */
 import type { RequestKey } from "../../replica/events.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 import type { HoldEnding } from "../../trace/lab-view.ts";
 import type { Bytes } from "./core/api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "./core/api/ids.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../base/units.ts";
 import { id, N1, ProbedCluster } from "../../../e2e/conformance/etcd/probe.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import * as m from "./core/api/messages.ts";
 import { create } from "./core/api/proto.ts";
 import type { EtcdRelease } from "./core/releases.ts";

@@ -4,8 +4,8 @@ import { etcdClientConfig } from "./core/client/config.ts";
 import { Workload, workloadClient, type WorkloadConfig } from "./core/client/workload.ts";
 import { simulatorConfig } from "../../run/build.ts";
 import { DEFAULT_CONFIG } from "../../run/config.ts";
-import { InlineHost } from "../../sim/host.ts";
-import { Simulator, type SimulatorConfig } from "../../sim/simulator.ts";
+import { InlineHost } from "../../bus/host.ts";
+import { Simulator, type SimulatorConfig } from "../../bus/simulator.ts";
 import { TraceHash } from "../../trace/hash.ts";
 import { FakeEtcd, FakeStore, NO_BUGS } from "../../../e2e/fixtures/fake-etcd.ts";
 

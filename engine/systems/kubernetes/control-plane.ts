@@ -2,8 +2,8 @@
  * A control plane node in kubeadm's stacked topology: an API server and the etcd member that it reaches over loopback.
  * Client connections go to the API server and all other input to the member. A fault affects both.
  */
-import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../sim/process.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../bus/process.ts";
 import { type EtcdProcessConfig, MEMBER } from "../etcd/cluster.ts";
 import type { ServerFrame } from "../etcd/core/api/methods.ts";
 import { ApiServer, type ApiServerCheckpoint } from "./core/api-server.ts";

@@ -4,9 +4,9 @@
  */
 import { present } from "../../base/assert.ts";
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { ConnectionId, Env, ProcessInput, Stamp } from "../../sim/process.ts";
-import { running } from "../../sim/timers.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { ConnectionId, Env, ProcessInput, Stamp } from "../../bus/process.ts";
+import { running } from "../../bus/timers.ts";
 import { type Driver, type DriverOutcome, keepStamp, NO_OUTCOMES } from "../contract/driver.ts";
 import type { ApiFrame, ApiRequest } from "./core/api.ts";
 

@@ -2,7 +2,7 @@
  * The view of the etcd under the API servers. Clients speak HTTP, and the trace does not have the calls that an API
  * server makes over its loopback. So each HTTP request is presented as the etcd call that it leads to.
  */
-import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { NoteContent } from "../../trace/view.ts";
 import type { ClientFrame } from "../etcd/core/api/methods.ts";
 import { callId } from "../etcd/core/member/core.ts";

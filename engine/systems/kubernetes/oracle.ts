@@ -4,7 +4,7 @@
  * holder remains until one does.
  */
 import { type Micros, SECOND } from "../../base/units.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";
 import type { Lease, LeaseSpec } from "./core/api.ts";
 import { decodeLease, storageKey, withResourceVersion } from "./core/storage.ts";

@@ -2,7 +2,7 @@
  * Registers Kubernetes as a backing system for lock labs. Each control plane node has an API server and an etcd member.
  */
 import { NEWEST } from "../etcd/core/releases.ts";
-import { processProgram } from "../../sim/program.ts";
+import { processProgram } from "../../bus/program.ts";
 import type { LockSystem } from "../contract/system.ts";
 import { type EtcdProcessConfig, servers } from "../etcd/cluster.ts";
 import { ControlPlaneNode } from "./control-plane.ts";

@@ -1,6 +1,6 @@
 /** PostgreSQL's metadata and server options, for forms and links. */
 import { SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { LabSetup, SystemInfo } from "../contract/config.ts";
 import type { ResolvedOptions } from "../contract/options.ts";
 import { RELEASE } from "./core/protocol.ts";

@@ -3,8 +3,8 @@
  * error.
  */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { Env, ProcessInput, Stamp } from "../../sim/process.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { Env, ProcessInput, Stamp } from "../../bus/process.ts";
 import type { Driver, DriverOutcome } from "../contract/driver.ts";
 import { type ClientState, type PgQueryOutcome, type PgQueryRequest, PostgresClient } from "./core/client.ts";
 import { errorIn } from "./core/protocol.ts";

@@ -3,9 +3,9 @@
  * primary.
  */
 import type { Micros } from "../../base/units.ts";
-import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import { type ClockState, ProcessClock, WALL_AT_START } from "../../bus/clock.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import { clientOf, type LockLossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";
 import type { ReportedSession } from "./core/events.ts";
 import type { TextRow } from "./core/protocol.ts";

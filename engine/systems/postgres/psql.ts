@@ -1,8 +1,8 @@
 /** The simulated psql terminal. Each input is sent as one query, as with `psql -c`, so it needs no semicolon. */
-import type { ConsoleInput, ProcessId } from "../../sim/command.ts";
-import { predates } from "../../sim/engine-rules.ts";
-import type { Env, Process, ProcessInput, Stamp } from "../../sim/process.ts";
-import { nearest } from "../../sim/timers.ts";
+import type { ConsoleInput, ProcessId } from "../../bus/command.ts";
+import { predates } from "../../bus/engine-rules.ts";
+import type { Env, Process, ProcessInput, Stamp } from "../../bus/process.ts";
+import { nearest } from "../../bus/timers.ts";
 import { type ClientState, type PgQueryOutcome, PostgresClient } from "./core/client.ts";
 import { formatResponse } from "./core/printing.ts";
 import type { PgResponse } from "./core/protocol.ts";

@@ -2,7 +2,7 @@
  * The oracle for a session-held lock. The holder is the client that took it, even if the pool has reassigned the
  * session.
  */
-import { ProcessClock } from "../../sim/clock.ts";
+import { ProcessClock } from "../../bus/clock.ts";
 import type { SessionView } from "../../trace/lab-view.ts";
 import { clientOf, type LockLossReason, type QueueEntry } from "../contract/oracle.ts";
 import type { ReportedSession } from "./core/events.ts";

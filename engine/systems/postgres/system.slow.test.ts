@@ -6,7 +6,7 @@ import { A_HOLDS_B_WAITS, crashAt, cutOff, psql, sqlCase, sqlLab } from "../../l
 import { runLabCase } from "../../verify/lab-case.ts";
 import { lockScenario } from "../../verify/fuzz/locks.ts";
 import { run } from "../../verify/run.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 
 const ADVISORY = "pg-advisory-published";
 type Case = Parameters<typeof sqlCase> extends [string, ...infer Rest] ? Rest : never;

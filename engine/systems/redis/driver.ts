@@ -3,9 +3,9 @@
  * presumed primary. If that server is unreachable or replies READONLY, the client moves on to the next.
  */
 import { type Micros, MS } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { Env, ProcessInput, Stamp } from "../../sim/process.ts";
-import { running } from "../../sim/timers.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { Env, ProcessInput, Stamp } from "../../bus/process.ts";
+import { running } from "../../bus/timers.ts";
 import type { Driver, DriverOutcome } from "../contract/driver.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./core/client.ts";
 import type { RedisReply } from "./core/reply.ts";

@@ -1,8 +1,8 @@
 /** The oracle for Redis locks: the holder according to the current primary, or to a majority of the servers. */
 import { type Micros, MS } from "../../base/units.ts";
-import { type ClockState, ProcessClock, WALL_AT_START } from "../../sim/clock.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import { type ClockState, ProcessClock, WALL_AT_START } from "../../bus/clock.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { Expiry } from "../../trace/close-up.ts";
 import { rateOf } from "../contract/close-up.ts";
 import { clientOf, type LockLossReason, type Oracle, type QueueEntry } from "../contract/oracle.ts";

@@ -1,6 +1,6 @@
 /** Several servers may act as primaries, or none. This chooses the one whose key decides who holds the lock. */
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 
 export interface Primacy {
   /** It stays after a crash, until another server takes writes. Null before any server has started. */

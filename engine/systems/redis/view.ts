@@ -1,6 +1,6 @@
 /** Redis's part of the view: the writes that each server has, the changes of primary, and the sentinel. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { ClockView, MonitorView, StackTables } from "../contract/stack/view.ts";
 
 /** Redis keeps no numbered log. These numbers only line up the servers' writes in the picture. */

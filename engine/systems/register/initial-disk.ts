@@ -3,8 +3,8 @@ import { ByteWriter } from "../../base/bytes.ts";
 import { flatten } from "../../base/spliced-bytes.ts";
 import type { LogEntry, NodeId } from "../../raft/types.ts";
 import { writeEnvelope } from "../../replica/envelope.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { DiskFile } from "../../sim/process.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { DiskFile } from "../../bus/process.ts";
 import { Wal } from "../../wal/wal.ts";
 
 /** No member has this name, so none takes an initial entry for one of its own requests. */

@@ -2,7 +2,7 @@
 import { type ClientConfig, RegisterClient } from "../../replica/client.ts";
 import { Register } from "../../replica/register.ts";
 import { Replica, type ReplicaConfig } from "../../replica/replica.ts";
-import { processProgram } from "../../sim/program.ts";
+import { processProgram } from "../../bus/program.ts";
 import { clientIds, clientTimeout, MEMBER_IDS, memberIds, replicaConfig } from "../contract/cluster.ts";
 import type { ClusterSystem } from "../contract/system.ts";
 import { callIn, describeRegister } from "./describe.ts";

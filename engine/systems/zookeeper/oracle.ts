@@ -1,6 +1,6 @@
 /** The oracle for ZooKeeper locks, as of the highest zxid that any server has applied. */
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { SessionId, ToClient } from "./core/api.ts";
 import { lockQueue } from "./core/recipes.ts";
 import type { Countdown, Listed, LockLossReason, QueueEntry, Oracle } from "../contract/oracle.ts";

@@ -1,6 +1,6 @@
 /** ZooKeeper's part of the view: what each log entry means, and how each client stands to its session. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { LogEntryView, StackTables } from "../contract/stack/view.ts";
 
 export interface ZooKeeperEntry extends LogEntryView {

@@ -2,8 +2,8 @@
 import type { Micros } from "../../base/units.ts";
 import type { EntryShown } from "../../replica/events.ts";
 import type { Anomaly } from "../../run/cases/case.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { State } from "../state.ts";
 import type { Checker, CheckResult } from "./checker.ts";
 

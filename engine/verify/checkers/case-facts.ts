@@ -2,8 +2,8 @@
  * Collects the history that story expectations need beyond the final view: watch events, variables, roles and leases.
  */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { LeaseFacts } from "../../systems/contract/system.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { systemOf } from "../../labs/systems.ts";

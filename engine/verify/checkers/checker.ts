@@ -1,6 +1,6 @@
 /** The interface that every property checker implements. */
 import type { Micros } from "../../base/units.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { PropertyViolation } from "../scenario.ts";
 
 export type CheckResult = PropertyViolation | "holds" | "undecided";

@@ -1,7 +1,7 @@
 /** Compares a lock story's expectation with the complete history of its run. */
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { OutcomeExpectation } from "../../labs/expectation.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { Hold, LabView } from "../../trace/lab-view.ts";
 import { STATE, type CaseFacts } from "./case-facts.ts";
 

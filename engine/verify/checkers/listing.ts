@@ -1,6 +1,6 @@
 /** Liveness of a service registry: once all faults have healed, a running service is not missing from it for long. */
 import { type Micros, MS } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { LabView } from "../../trace/lab-view.ts";
 import type { Injector } from "../injector.ts";
 import type { Checker, CheckResult } from "./checker.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { RESOURCE } from "../../labs/config.ts";
 import { A, B, labOf, who } from "../../labs/cases/parts.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { AnyEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { AnyEvent } from "../../bus/events.ts";
 import { LabObserver } from "../lab.ts";
 import { checkLock } from "./locks.ts";
 

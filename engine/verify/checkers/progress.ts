@@ -1,7 +1,7 @@
 /** Liveness of a lock. A client that is paused, crashed, finished or has given up is not waiting. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { Injector } from "../injector.ts";
 import type { PropertyViolation } from "../scenario.ts";
 import type { Checker, CheckResult } from "./checker.ts";

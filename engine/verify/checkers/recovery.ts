@@ -1,7 +1,7 @@
 /** Liveness of a cluster: after the faults it has a leader, answers clients, and every member catches up. */
 import type { Micros } from "../../base/units.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { State } from "../state.ts";
 import type { Checker, CheckResult } from "./checker.ts";
 

@@ -1,6 +1,6 @@
 /** Checks an `always`, `eventually` or `never` property over an interval of a run. */
 import type { Micros } from "../../base/units.ts";
-import { NEVER } from "../../sim/sim-process.ts";
+import { NEVER } from "../../bus/sim-process.ts";
 import { holds } from "../predicate.ts";
 import type { TemporalProperty } from "../scenario.ts";
 import type { State } from "../state.ts";

@@ -2,7 +2,7 @@
 import { type Rng, rngFor } from "../../base/rng.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../run/config.ts";
-import { pick } from "../../sim/commands/random-fault.ts";
+import { pick } from "../../bus/commands/random-fault.ts";
 import type { SystemName } from "../../systems/all/about.ts";
 import { type TimingProfile, TIMINGS } from "../../systems/contract/config.ts";
 import { run, type RunOptions, type ScenarioResult } from "../run.ts";

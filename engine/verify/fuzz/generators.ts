@@ -1,10 +1,10 @@
 /** The fault generators that commands declare in their metadata. Every fuzzer draws from this list. */
 import type { Rng } from "../../base/rng.ts";
 import type { RunConfig } from "../../run/config.ts";
-import type { Command } from "../../sim/command.ts";
-import type { CommandMetadata } from "../../sim/commands/entry.ts";
-import type { CommandGenerator, RandomFault } from "../../sim/commands/random-fault.ts";
-import { COMMANDS } from "../../sim/commands/table.ts";
+import type { Command } from "../../bus/command.ts";
+import type { CommandMetadata } from "../../bus/commands/entry.ts";
+import type { CommandGenerator, RandomFault } from "../../bus/commands/random-fault.ts";
+import { COMMANDS } from "../../bus/commands/table.ts";
 import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
 import { TIMINGS } from "../../systems/contract/config.ts";
 

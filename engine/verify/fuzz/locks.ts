@@ -10,7 +10,7 @@ import type { Between } from "../../labs/lock.ts";
 import { programNamed } from "../../labs/systems.ts";
 import { invariantsOf } from "../../run/invariants.ts";
 import { labRunConfig } from "../../run/labs.ts";
-import { pick } from "../../sim/commands/random-fault.ts";
+import { pick } from "../../bus/commands/random-fault.ts";
 import { type Fault, mainCommand } from "../fault.ts";
 import type { Property, Scenario } from "../scenario.ts";
 import { RECOVERY } from "../search/lab/timing.ts";

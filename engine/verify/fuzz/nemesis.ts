@@ -7,9 +7,9 @@
 import type { Rng } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import type { RunConfig } from "../../run/config.ts";
-import type { Command, ProcessId } from "../../sim/command.ts";
-import { pick, type RandomFault, type RandomFaultContext } from "../../sim/commands/random-fault.ts";
-import { NEVER } from "../../sim/sim-process.ts";
+import type { Command, ProcessId } from "../../bus/command.ts";
+import { pick, type RandomFault, type RandomFaultContext } from "../../bus/commands/random-fault.ts";
+import { NEVER } from "../../bus/sim-process.ts";
 import { commandsAt, type Fault } from "../fault.ts";
 import type { DynamicFaultSource } from "../run.ts";
 import { drawGenerator, type FaultGenerator, generatorContext, GENERATORS, repairs } from "./generators.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { diagnosisOf, MISTAKE_KINDS, mistakeIn } from "./diagnosis.ts";
 import type { LabTrialResult, LimitKind, Mistake, MistakeKind } from "./lab-types.ts";
 import type { SearchResults } from "./report-card.ts";

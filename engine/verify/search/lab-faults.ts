@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { serverSpecs } from "../../labs/processes.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { Action, Fault } from "../fault.ts";
 import type { FaultTarget } from "../target.ts";
 import type { InjectedLabFault, LabFault } from "./lab-types.ts";

@@ -5,9 +5,9 @@
  */
 import { type Micros, MS, SECOND, WEEK } from "../../base/units.ts";
 import { clientIds, type LabConfig, paramsOf } from "../../labs/config.ts";
-import { WALL_AT_START } from "../../sim/clock.ts";
-import type { ProcessId } from "../../sim/command.ts";
-import type { TraceEvent } from "../../sim/events.ts";
+import { WALL_AT_START } from "../../bus/clock.ts";
+import type { ProcessId } from "../../bus/command.ts";
+import type { TraceEvent } from "../../bus/events.ts";
 import type { Simulation } from "../simulation.ts";
 
 /** A TTL or work up to this long is simulated in full, so a rival can run out of retries during such work. */

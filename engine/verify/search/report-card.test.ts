@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { FailureKind, LabFault, LabPlan, LabTrialResult } from "./lab-types.ts";
 import {
   type CardCell,

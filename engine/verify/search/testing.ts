@@ -2,7 +2,7 @@
 import type { LabConfig } from "../../labs/config.ts";
 import { labRunConfig } from "../../run/labs.ts";
 import { ALL_SYSTEMS } from "../../run/systems.ts";
-import type { ProcessId } from "../../sim/command.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import { defaultLab, RECORDED_SEED } from "./default-search.ts";
 import { LabSearch } from "./lab/search.ts";
 import { jobsToRepeat } from "./lab/stalls.ts";

@@ -15,7 +15,7 @@ import type { Message } from "../../../../engine/raft/types.ts";
 import { outlookOf } from "../../../../engine/run/outlook.ts";
 import { Run } from "../../../../engine/run/run.ts";
 import { ALL_SYSTEMS } from "../../../../engine/run/systems.ts";
-import type { TraceEvent } from "../../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../../engine/bus/events.ts";
 import { paceLegs } from "../../../../engine/trace/leg-pace.ts";
 import { storyNamed } from "../../../playback/live/stories.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";

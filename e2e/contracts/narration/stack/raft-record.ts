@@ -2,7 +2,7 @@
 import type { EntryId, Message } from "../../../../engine/raft/types.ts";
 import type { EntryShown } from "../../../../engine/replica/events.ts";
 import type { RegisterMessage, Response } from "../../../../engine/replica/protocol.ts";
-import type { TraceEvent } from "../../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../../engine/bus/events.ts";
 
 export interface Sent {
   readonly from: string;

@@ -5,7 +5,7 @@ import type { ConfState } from "../../../../engine/raft/types.ts";
 import { envelopeOf, requestKey } from "../../../../engine/replica/envelope.ts";
 import type { EntryShown } from "../../../../engine/replica/events.ts";
 import type { Run } from "../../../../engine/run/run.ts";
-import type { TraceEvent } from "../../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../../engine/bus/events.ts";
 import type { InternalRaftRequest, TxnRequest } from "../../../../engine/systems/etcd/core/api/messages.ts";
 import type { ClientFrame } from "../../../../engine/systems/etcd/core/api/methods.ts";
 import { callId } from "../../../../engine/systems/etcd/core/member/core.ts";

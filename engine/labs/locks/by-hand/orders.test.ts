@@ -1,6 +1,6 @@
 /** A terminal request must match its system's request format. Otherwise the error names the invalid field. */
 import { describe, expect, it } from "vitest";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { LOCK_SYSTEMS } from "../../../systems/all/running.ts";
 import { runLabCase } from "../../../verify/lab-case.ts";
 import { fairLab, who } from "../../cases/parts.ts";

@@ -2,7 +2,7 @@
  * The transaction lock with retries. The client that creates the key holds the lock; the others retry after a delay.
  */
 import { SECOND } from "../../../base/units.ts";
-import { engineRules, predates } from "../../../sim/engine-rules.ts";
+import { engineRules, predates } from "../../../bus/engine-rules.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import { Compare, PutRequest, RangeRequest, RequestOp } from "../../../systems/etcd/core/api/messages.ts";
 import type { RequestOf, ResponseOf } from "../../../systems/etcd/core/api/methods.ts";

@@ -1,6 +1,6 @@
 /** The close-up of an election: the Lease as etcd stores it, the HTTP requests, and each pod's count. */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { AnyEvent } from "../../../sim/events.ts";
+import type { AnyEvent } from "../../../bus/events.ts";
 import type { CloseUp, RecordReader, ShortRequest, TimerReader } from "../../../systems/contract/close-up.ts";
 import type { ApiFrame, ApiResponse, LeaseSpec } from "../../../systems/kubernetes/core/api.ts";
 import { LeaseOracle } from "../../../systems/kubernetes/oracle.ts";

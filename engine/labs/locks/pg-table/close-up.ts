@@ -1,5 +1,5 @@
 /** The close-up of a lock table: the lock's row on each server, and the statements that take and renew it. */
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { type CloseUp, rateOf } from "../../../systems/contract/close-up.ts";
 import type { RecordFields } from "../../../trace/close-up.ts";
 import { type LabConfig, serverIds } from "../../config.ts";

@@ -1,6 +1,6 @@
 /** The oracle: the holder is the owner in the primary's row, until the row expires on that server's wall clock. */
 import type { Micros } from "../../../base/units.ts";
-import { type ClockState, ProcessClock } from "../../../sim/clock.ts";
+import { type ClockState, ProcessClock } from "../../../bus/clock.ts";
 import type { LockLossReason, QueueEntry } from "../../../systems/contract/oracle.ts";
 import { rowName } from "../../../systems/postgres/core/events.ts";
 import { instantFrom } from "../../../systems/postgres/core/time.ts";

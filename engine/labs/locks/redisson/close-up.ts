@@ -1,7 +1,7 @@
 /** The close-up of a Redisson lock: each server's hash, the scripts that a client runs, and its watchdog. */
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { AnyEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { AnyEvent } from "../../../bus/events.ts";
 import type { CloseUp, RecordReader, ShortRequest, TimerReader } from "../../../systems/contract/close-up.ts";
 import { summarizeReply } from "../../../systems/redis/core/messages.ts";
 import type { ClientCommand } from "../../../systems/redis/core/protocol.ts";

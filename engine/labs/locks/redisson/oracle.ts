@@ -3,7 +3,7 @@
  * holder; the field's value, a re-entry count, is ignored. The fair lock also keeps its waiters in a Redis list.
  */
 import type { Micros } from "../../../base/units.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import type { QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
 import { RedisOracle } from "../../../systems/redis/oracle.ts";
 import { type LabConfig, serverIds } from "../../config.ts";

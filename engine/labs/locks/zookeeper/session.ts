@@ -1,5 +1,5 @@
 /** The background threads of the ZooKeeper lock, which handle session renewals and session loss. */
-import { engineRules, predates } from "../../../sim/engine-rules.ts";
+import { engineRules, predates } from "../../../bus/engine-rules.ts";
 import type { ZkRenewed } from "../../../systems/zookeeper/driver.ts";
 import { eventIn, watchAction, watchIn, type ZkStep } from "./common.ts";
 

@@ -1,7 +1,7 @@
 /** Derives the facts of a run from its trace, with each worker of a process as a client of its own. */
 import { RequestReader } from "../../../gateway/request-reader.ts";
-import type { CommandOf, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { CommandOf, ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { RelayEvent } from "../../../systems/etcd/core/client/relay.ts";
 import { spanText } from "../../../systems/etcd/core/mvcc/span.ts";

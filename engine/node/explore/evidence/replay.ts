@@ -4,7 +4,7 @@ import { RunExecution } from "../../../run/execution.ts";
 import { NO_LIMIT } from "../../../run/position.ts";
 import type { RunToShare } from "../../../run/run-file.ts";
 import { ALL_SYSTEMS } from "../../../run/systems.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 
 /** The part of a run that is read. It bounds the time and the memory that a busy test costs. */
 const EVENTS_MAX = 500_000;

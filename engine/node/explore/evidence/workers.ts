@@ -5,9 +5,9 @@
 import { present } from "../../../base/assert.ts";
 import type { Micros } from "../../../base/units.ts";
 import { type Dialled, diallersOf } from "../../../gateway/dialling.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { OutsideInput } from "../../../sim/commands/outside.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { OutsideInput } from "../../../bus/commands/outside.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { type LeaseId, NO_LEASE } from "../../../systems/etcd/core/api/ids.ts";
 import type { PutRequest, TxnRequest } from "../../../systems/etcd/core/api/messages.ts";
 import { namedLease } from "../../../systems/etcd/core/api/named-lease.ts";

@@ -1,5 +1,5 @@
 import { SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { atMs, C1, cluster, type StoryCommand } from "../../../run/cases/case.ts";
 
 /** Three members with etcd's defaults, and a console. n1 leads when the story begins. */

@@ -1,6 +1,6 @@
 /** etcd watches: on a prefix, from a past revision, and on a lagging server. */
 import { atMs, heal, N1, N2, N3, partition } from "../../../run/cases/case.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";

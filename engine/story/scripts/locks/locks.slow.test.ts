@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { A, B, C, N1, N2 } from "../../../labs/cases/parts.ts";
 import { ALL_SYSTEMS } from "../../../run/systems.ts";
-import type { Command } from "../../../sim/command.ts";
+import type { Command } from "../../../bus/command.ts";
 import { layOut } from "../../chapter.ts";
 import { type Fact, firstAt, not } from "../../facts.ts";
 import { unrecordedIn } from "../../../../e2e/fixtures/unrecorded.ts";

@@ -3,7 +3,7 @@ import { pictureOfLock } from "../../../labs/catalog.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import type { StoryStep } from "../../../labs/case.ts";
 import { labRunConfig } from "../../../run/labs.ts";
-import type { Command, ProcessId } from "../../../sim/command.ts";
+import type { Command, ProcessId } from "../../../bus/command.ts";
 import { never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot } from "../../story.ts";

@@ -1,7 +1,7 @@
 /** Redis locks: a failover loses a lock that was not yet replicated. Redlock uses five servers instead. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, labOf, LONG, N1, N2, N3, who } from "../../../labs/cases/parts.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";

@@ -1,7 +1,7 @@
 /** The herd effect in ZooKeeper: fifty waiters watch either the whole queue or only their predecessor. */
 import { MS, SECOND } from "../../../base/units.ts";
 import { A, at, B, C, labOf, who } from "../../../labs/cases/parts.ts";
-import { processIds } from "../../../sim/command.ts";
+import { processIds } from "../../../bus/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { Plot, ScriptedStory } from "../../story.ts";

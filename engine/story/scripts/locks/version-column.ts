@@ -1,7 +1,7 @@
 /** Optimistic locking: two clients increment a counter with a version check instead of a lock. */
 import { SECOND } from "../../../base/units.ts";
 import { A, at, B, before, labOf, who } from "../../../labs/cases/parts.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";

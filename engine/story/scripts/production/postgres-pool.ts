@@ -1,7 +1,7 @@
 /** Advisory locks behind a pool: the lock belongs to a session, which the pool lends to the next client. */
 import { A, B, seconds, who } from "../../../labs/cases/parts.ts";
 import { crashAt, sqlLab } from "../../../labs/cases/postgres.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";
 import type { ScriptedStory } from "../../story.ts";

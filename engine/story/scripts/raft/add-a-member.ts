@@ -1,6 +1,6 @@
 /** Membership change: a new server joins as a learner, so that it cannot cost the cluster its quorum (thesis §4.2.1). */
 import { atMs, cluster, crash, heal, N1, N2, N3, N4, partition, write } from "../../../run/cases/case.ts";
-import type { MembershipStep } from "../../../sim/command.ts";
+import type { MembershipStep } from "../../../bus/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always, never } from "../../claims.ts";
 import { all, type Fact, not } from "../../facts.ts";

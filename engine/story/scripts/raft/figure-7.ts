@@ -14,7 +14,7 @@ import {
   type StoryCommand,
   timeOut,
 } from "../../../run/cases/case.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { stepsOf } from "../../cases.ts";
 import { always } from "../../claims.ts";
 import { all, type Fact } from "../../facts.ts";

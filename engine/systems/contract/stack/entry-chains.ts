@@ -1,6 +1,6 @@
 /** Keeps chains in step with their entries in a Raft log. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { OpenChains } from "./open-chains.ts";
 import { campaignOf } from "./raft-legs.ts";
 import { entryId, type LogEntryView } from "./view.ts";

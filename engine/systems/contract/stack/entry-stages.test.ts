@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { AnyEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { AnyEvent } from "../../../bus/events.ts";
 import { EntryStages, NO_STAGES } from "./entry-stages.ts";
 
 const leads = (term: number) => ({ type: "role-changed", role: "leader", term });

@@ -1,7 +1,7 @@
 /** Tracks how far each entry of a Raft log has come, from its proposal until a member applies it or it is lost. */
 import type { EntryShown } from "../../../replica/events.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { AnyEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { AnyEvent } from "../../../bus/events.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { LOG_WINDOW } from "../../../trace/view.ts";
 import { entryId, type LogEntryView } from "./view.ts";

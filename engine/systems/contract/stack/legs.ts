@@ -1,7 +1,7 @@
 /** Keeps the legs of the latest chains, and follows each leg's message through the network. */
 import type { Micros } from "../../../base/units.ts";
-import type { MessageId, ProcessId } from "../../../sim/command.ts";
-import type { SimulatorEvent, TraceEvent } from "../../../sim/events.ts";
+import type { MessageId, ProcessId } from "../../../bus/command.ts";
+import type { SimulatorEvent, TraceEvent } from "../../../bus/events.ts";
 import { BEAT, isBeat, type Leg, type LegKind } from "../../../trace/leg.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 

@@ -1,5 +1,5 @@
 /** Each rule of etcd's members and clients that has changed, with the first engine that has it. The console has its own. */
-import { engineRules } from "../../../sim/engine-rules.ts";
+import { engineRules } from "../../../bus/engine-rules.ts";
 
 export const RULES = engineRules({
   /** A member serves once it has published its attributes, and holds the frames that arrive earlier. */

@@ -106,7 +106,7 @@ export type EtcdEvent =
       readonly leases: readonly { readonly lease: LeaseId; readonly ttl: number }[];
     };
 
-declare module "../../../sim/events.ts" {
+declare module "../../../bus/events.ts" {
   interface Events {
     etcd: EtcdEvent;
   }

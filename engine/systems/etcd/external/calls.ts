@@ -1,5 +1,5 @@
 /** The external client behind each connection, and the intents of its calls until they are answered. */
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { clientOf } from "../../contract/oracle.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import type { CallId } from "../core/events.ts";

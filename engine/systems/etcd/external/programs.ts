@@ -1,6 +1,6 @@
 /** Tracks the external clients that are connected through the gateway, and their recent requests. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type * as m from "../core/api/messages.ts";
 import { isStream, withoutService } from "../core/api/methods.ts";

@@ -1,6 +1,6 @@
 /** The view of external clients: real programs, of which the cluster sees only connections and requests. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { HoldEnding } from "../../../trace/lab-view.ts";
 
 /** The simulated processes that represent external clients. Any further clients share the last slot. */

@@ -2,7 +2,7 @@
  * A single-key lock has no queue in the store. A client waits for it while it watches the key after a refused attempt.
  */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { Bytes } from "../core/api/bytes.ts";
 import { NO_LEASE } from "../core/api/ids.ts";
 import { contains, type MvccKeyRange } from "../core/mvcc/span.ts";

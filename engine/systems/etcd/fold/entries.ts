@@ -4,8 +4,8 @@
  */
 import { isEqual } from "../../../base/share.ts";
 import type { EntryShown } from "../../../replica/events.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { type EntryPlace, EntryStages, NO_STAGES, type StagesState } from "../../contract/stack/entry-stages.ts";
 import { leaseHex, NO_LEASE } from "../core/api/ids.ts";

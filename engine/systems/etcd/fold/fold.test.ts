@@ -9,7 +9,7 @@ import type { EtcdEvent } from "../core/events.ts";
 import { DEFAULT_CONFIG, type RunConfig } from "../../../run/config.ts";
 import { Run } from "../../../run/run.ts";
 import { ALL_SYSTEMS } from "../../../run/systems.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { EtcdFold } from "./fold.ts";
 import { type Listed, listed } from "./testing.ts";
 import { keyText, textOf } from "../key-text.ts";

@@ -1,7 +1,7 @@
 /** Tracks the keyspace and its history, as on the member with the highest applied index. */
 import type { Micros } from "../../../base/units.ts";
 import type { RequestKey } from "../../../replica/events.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, NO_LEASE } from "../core/api/ids.ts";
 import type { MvccChange } from "../core/mvcc/history.ts";

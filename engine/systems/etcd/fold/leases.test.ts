@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { EtcdEvent } from "../core/events.ts";
 import { lease } from "../core/testing.ts";
 import { EtcdFold } from "./fold.ts";

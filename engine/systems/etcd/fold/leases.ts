@@ -3,7 +3,7 @@
  * its own clock, so the remaining time is scaled by that clock's drift.
  */
 import { type Micros, MILLION, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { LEASES_SHOWN as RENEWALS_SHOWN } from "../../../trace/lab-view.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { leaseHex, type LeaseId } from "../core/api/ids.ts";

@@ -4,7 +4,7 @@ import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import { eventsOf, id, lease, PLAIN, ProbedCluster, type ProbeStream } from "../../../../e2e/conformance/etcd/probe.ts";
 import { N1, N2, N3 } from "../../../run/cases/case.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { type Bytes, toArray } from "../core/api/bytes.ts";
 import { leaseHex, memberHex, NO_LEASE } from "../core/api/ids.ts";
 import * as m from "../core/api/messages.ts";

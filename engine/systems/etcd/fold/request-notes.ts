@@ -1,5 +1,5 @@
 /** Turns the stages of a console request (sent, proposed, committed, answered) into notable events. */
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import type { Note } from "../../../trace/view.ts";
 import { comparisonText, fieldText, type RequestStage, type RequestView } from "../view.ts";
 

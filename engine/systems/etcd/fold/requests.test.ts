@@ -1,7 +1,7 @@
 /** Requests, their log entries and their notes, from hand-built events. */
 import { describe, expect, it } from "vitest";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import type { Note } from "../../../trace/view.ts";
 import type { AccountWriter } from "../../contract/fold.ts";
 import { KeyValue, type TxnRequest } from "../core/api/messages.ts";

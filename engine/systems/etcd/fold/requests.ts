@@ -3,8 +3,8 @@
  * Raft's events for its log entry.
  */
 import type { ReplicaEvent, RequestKey } from "../../../replica/events.ts";
-import type { MessageId, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent, SimulatorEvent } from "../../../sim/events.ts";
+import type { MessageId, ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent, SimulatorEvent } from "../../../bus/events.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import { CODES } from "../core/api/errors.ts";
 import { leaseHex, NO_LEASE } from "../core/api/ids.ts";

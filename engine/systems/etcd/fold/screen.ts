@@ -1,8 +1,8 @@
 /** Builds a console's screen from the trace: the user's input and the commands' output. */
 import { toText } from "../core/api/bytes.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { Command, ConsoleInput, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { Command, ConsoleInput, ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { CONSOLE_LINES_SHOWN, type ConsoleLine, type ConsoleView, isAdvice } from "../view.ts";
 
 /** Longer lines are truncated, because they would fill the page. */

@@ -1,6 +1,6 @@
 /** Tracks watches: their client, member and key range, and the events delivered. */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { WatcherEvent } from "../core/client/events.ts";
 import type { EtcdEvent } from "../core/events.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import * as m from "../core/api/messages.ts";
 import { create } from "../core/api/proto.ts";
 import type { WorkloadEvent } from "../core/client/workload.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { EtcdHistory } from "./history.ts";
 
 /** `a` is put at revision 2; nobody hears what came of deleting `deleted`; a local read misses `a` at revision 3. */

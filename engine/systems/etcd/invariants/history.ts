@@ -7,7 +7,7 @@ import {
   type HistoryOperation,
   type LinearizabilityResult,
 } from "../../../invariants/linearizability.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import type { RangeRequest, RangeResponse, WatchCreateRequest } from "../core/api/messages.ts";
 import {
   ETCD_MODEL,

@@ -5,7 +5,7 @@
 import { present } from "../../../base/assert.ts";
 import { rngFor } from "../../../base/rng.ts";
 import type { ClientFrame, ResponseOf, ServerFrame, UnaryMethod } from "../../etcd/core/api/methods.ts";
-import type { ConnectionId, Out } from "../../../sim/process.ts";
+import type { ConnectionId, Out } from "../../../bus/process.ts";
 import { type ApiFrame, type ApiRequest, type ApiResponse, type Lease, nameIn } from "./api.ts";
 import { decide, type Write } from "./registry.ts";
 import { leaseIn, readRequest, compareAndSwapRequest, withResourceVersion } from "./storage.ts";

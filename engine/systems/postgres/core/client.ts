@@ -4,9 +4,9 @@
  * connection.
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Env, ProcessInput, Stamp } from "../../../sim/process.ts";
-import { running } from "../../../sim/timers.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId, Env, ProcessInput, Stamp } from "../../../bus/process.ts";
+import { running } from "../../../bus/timers.ts";
 import { errorIn, type Login, type PgClientMessage, type PgResponse, type PgServerMessage } from "./protocol.ts";
 
 export interface PgQueryRequest {

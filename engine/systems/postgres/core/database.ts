@@ -4,7 +4,7 @@
  */
 import { present } from "../../../base/assert.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { Stamp } from "../../../sim/process.ts";
+import type { Stamp } from "../../../bus/process.ts";
 import { checkDeadlock } from "./deadlock.ts";
 import { error, SqlError, TERMINATED } from "./errors.ts";
 import { Execution, SUSPENDED } from "./execution.ts";

@@ -1,5 +1,5 @@
 /** Each rule of PostgreSQL and psql that has changed, with the first engine that has it. */
-import { engineRules } from "../../../sim/engine-rules.ts";
+import { engineRules } from "../../../bus/engine-rules.ts";
 
 export const RULES = engineRules({
   /** SQL is read as PostgreSQL reads it, or refused as not supported. `engine8.ts` selects the old reading. */

@@ -1,6 +1,6 @@
 /** Trace events of a PostgreSQL server: its role, and changes to its sessions and committed rows. */
 import type { Micros } from "../../../base/units.ts";
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import type { Pid } from "./locks.ts";
 import type { TextRow } from "./protocol.ts";
 
@@ -39,7 +39,7 @@ export type PostgresEvent =
   | { readonly type: "pg-sessions"; readonly changed: readonly ReportedSession[]; readonly gone: readonly Pid[] }
   | { readonly type: "pg-rows"; readonly changed: readonly ReportedRow[]; readonly gone: readonly string[] };
 
-declare module "../../../sim/events.ts" {
+declare module "../../../bus/events.ts" {
   interface Events {
     postgres: PostgresEvent;
   }

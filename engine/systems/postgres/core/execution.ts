@@ -6,7 +6,7 @@
  * rerun from the start, and the journal replays the earlier results up to the same point.
  */
 import { present } from "../../../base/assert.ts";
-import type { Stamp } from "../../../sim/process.ts";
+import type { Stamp } from "../../../bus/process.ts";
 import { immediateDeadlock } from "./deadlock.ts";
 import { isEngine8 } from "./engine8.ts";
 import { fail, SIMULATION_NOTICE, SqlError, unsupported } from "./errors.ts";

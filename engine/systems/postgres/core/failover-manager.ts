@@ -3,8 +3,8 @@
  * primary stops responding, it detaches the replicas and promotes the one with the newest WAL.
  */
 import { type Micros, MS } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { Env, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { Env, Process, ProcessInput, Stamp } from "../../../bus/process.ts";
 
 /** The failover manager's choice of primary. Each promotion starts a new timeline. */
 export interface PrimaryAssignment {

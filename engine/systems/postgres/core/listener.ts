@@ -1,6 +1,6 @@
 /** The client connections of one server. Each has its own session, or borrows one from the pool. */
 import type { Micros } from "../../../base/units.ts";
-import type { ConnectionId, Out, Stamp } from "../../../sim/process.ts";
+import type { ConnectionId, Out, Stamp } from "../../../bus/process.ts";
 import type { Database } from "./database.ts";
 import { fatal } from "./errors.ts";
 import { heardAt, nextProbe, type TcpKeepalive } from "./keepalive.ts";

@@ -1,6 +1,6 @@
 /** The write-ahead log (WAL): one checksummed line per commit. An LSN (log sequence number) is a count of commits. */
 import { crc32c, utf8Decode, utf8Encode } from "../../../base/bytes.ts";
-import type { DiskFile, Out } from "../../../sim/process.ts";
+import type { DiskFile, Out } from "../../../bus/process.ts";
 import type { Redo } from "./heap.ts";
 
 export interface Commit {

@@ -3,7 +3,7 @@
  * but not locks or settings: those stay with the session and pass to its next client.
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { Stamp } from "../../../sim/process.ts";
+import type { Stamp } from "../../../bus/process.ts";
 import type { Database } from "./database.ts";
 import type { Pid } from "./locks.ts";
 import type { PgSettings } from "./settings.ts";

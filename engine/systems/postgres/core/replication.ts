@@ -2,8 +2,8 @@
  * Streaming replication. A primary sends the WAL that it has flushed. A replica whose WAL has diverged is rewound, as
  * by pg_rewind.
  */
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Out } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId, Out } from "../../../bus/process.ts";
 import type { Commit, Log } from "./log.ts";
 
 export type StreamMessage =

@@ -1,8 +1,8 @@
 /** The PostgreSQL server process: the database, its WAL, replication and the connection pool. */
-import type { ProcessId } from "../../../sim/command.ts";
-import { predates } from "../../../sim/engine-rules.ts";
-import type { ConnectionId, Env, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
-import { nearest, running } from "../../../sim/timers.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import { predates } from "../../../bus/engine-rules.ts";
+import type { ConnectionId, Env, Process, ProcessInput, Stamp } from "../../../bus/process.ts";
+import { nearest, running } from "../../../bus/timers.ts";
 import { RULES } from "./engine-rules.ts";
 import { Database } from "./database.ts";
 import { withEngine8 } from "./engine8.ts";

@@ -5,7 +5,7 @@
  * `always` before any reply is sent, `everysec`, or `no`, which leaves it to the kernel's writeback after 30 s.
  */
 import { SECOND, type Micros } from "../../../base/units.ts";
-import type { DiskFile, Out } from "../../../sim/process.ts";
+import type { DiskFile, Out } from "../../../bus/process.ts";
 import { arrayToBytes, bytesToArray, decodeCommands, encodeCommand, lower } from "./bytes.ts";
 import type { SnapshotEntry } from "./protocol.ts";
 

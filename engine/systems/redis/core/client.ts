@@ -6,8 +6,8 @@
  * never resent.
  */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Out, ProcessInput } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId, Out, ProcessInput } from "../../../bus/process.ts";
 import { bytesToText, textToBytes } from "./bytes.ts";
 import type { ClientCommand, RedisServerMessage } from "./protocol.ts";
 import type { RedisReply } from "./reply.ts";

@@ -1,5 +1,5 @@
 /** The configuration of a Redis server process. */
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 
 /** A server's address. `host` and `port` are the arguments that REPLICAOF takes to reach it. */
 export interface RedisPeer {

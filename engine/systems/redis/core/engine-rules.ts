@@ -1,5 +1,5 @@
 /** Each rule of Redis and its sentinel that has changed, with the first engine that has it. */
-import { engineRules } from "../../../sim/engine-rules.ts";
+import { engineRules } from "../../../bus/engine-rules.ts";
 
 export const RULES = engineRules({
   /** A primary that reports itself as a replica counts as down. */

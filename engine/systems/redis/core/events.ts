@@ -2,8 +2,8 @@
  * Trace events of Redis servers and Sentinel. Strings are truncated to `SHOWN_MAX` characters for display. Times are in
  * milliseconds on the server's wall clock.
  */
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import type { ValueType } from "./values.ts";
 
 export const TRACE_TEXT_MAX = 200;
@@ -63,7 +63,7 @@ export type SentinelEvent =
     }
   | { readonly type: "sentinel-gave-up"; readonly why: "no-replica" };
 
-declare module "../../../sim/events.ts" {
+declare module "../../../bus/events.ts" {
   interface Events {
     redis: RedisEvent | SentinelEvent;
   }

@@ -7,7 +7,7 @@
 import { present } from "../../../base/assert.ts";
 import type { Rng } from "../../../base/rng.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import { awaitedBy, blockedPops, blockingTimeout, popFrom, popOnly } from "./blocking.ts";
 import { lower } from "./bytes.ts";
 import type { RedisCommandSpec } from "./call.ts";

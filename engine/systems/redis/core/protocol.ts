@@ -3,7 +3,7 @@
  *
  * As in Redis, a replication offset grows by the RESP length of each command.
  */
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { RedisReply } from "./reply.ts";
 import type { RedisValue } from "./values.ts";
 

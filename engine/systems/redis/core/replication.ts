@@ -9,8 +9,8 @@
 import { assert } from "../../../base/assert.ts";
 import type { Rng } from "../../../base/rng.ts";
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import { encodeCommand } from "./bytes.ts";
 import type { StreamPart } from "./protocol.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MS, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { RedisTestbed, type RedisTestbedConfig } from "./testing.ts";
 
 const SENTINEL = "sentinel" as ProcessId;

@@ -12,9 +12,9 @@
  */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import { predates } from "../../../sim/engine-rules.ts";
-import type { ConnectionId, DiskFile, Env, Out, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import { predates } from "../../../bus/engine-rules.ts";
+import type { ConnectionId, DiskFile, Env, Out, Process, ProcessInput, Stamp } from "../../../bus/process.ts";
 import { arrayToBytes, bytesToArray, lower } from "./bytes.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint, type RedisTicket } from "./client.ts";
 import type { RedisPeer } from "./config.ts";

@@ -1,6 +1,6 @@
 /** Server administration commands, such as INFO, ROLE, REPLICAOF, WAIT, CONFIG, CLIENT and DEBUG. */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";
 import type { RoleReason } from "./events.ts";

@@ -7,9 +7,9 @@
 import { present } from "../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../base/rng.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import { predates } from "../../../sim/engine-rules.ts";
-import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import { predates } from "../../../bus/engine-rules.ts";
+import type { ConnectionId, Env, Out, Process, ProcessInput, Stamp } from "../../../bus/process.ts";
 import { AppendOnlyFile, type FileCheckpoint } from "./append-only-file.ts";
 import { lower } from "./bytes.ts";
 import type { RedisServerConfig } from "./config.ts";

@@ -1,5 +1,5 @@
 /** The server's state for one client connection. */
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import type { Micros } from "../../../base/units.ts";
 
 export interface WatchedKey {

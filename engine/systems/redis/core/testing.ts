@@ -1,11 +1,11 @@
 /** Test fixture: simulated Redis servers and one client that sends commands to them by name. */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import type { Command, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
-import { InlineHost } from "../../../sim/host.ts";
-import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
-import { Simulator, type SimulatorSnapshot } from "../../../sim/simulator.ts";
+import type { Command, ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
+import { InlineHost } from "../../../bus/host.ts";
+import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../bus/process.ts";
+import { Simulator, type SimulatorSnapshot } from "../../../bus/simulator.ts";
 import { type ConnEvent, RedisConn, type RedisConnCheckpoint } from "./client.ts";
 import type { RedisPeer, RedisServerConfig } from "./config.ts";
 import type { RedisEvent, SentinelEvent } from "./events.ts";

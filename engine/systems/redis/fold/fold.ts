@@ -1,7 +1,7 @@
 /** Folds Redis's events into its view, and joins them into the chains of commands, expiries and failovers. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { AnyEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { AnyEvent } from "../../../bus/events.ts";
 import type { WriteRequest } from "../../../trace/lab-view.ts";
 import type { ProcessLiveness } from "../../../trace/liveness.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";

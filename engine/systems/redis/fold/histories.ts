@@ -1,6 +1,6 @@
 /** Tracks the writes that each server has: those that it made as a primary, and those that it applied as a replica. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { PrimaryMessage } from "../core/protocol.ts";
 import type { HistoryView, RedisWrite, StreamView } from "../view.ts";

@@ -1,6 +1,6 @@
 /** Follows each client's latest WAIT, from the command until the client has its answer. */
 import type { Micros } from "../../../base/units.ts";
-import type { MessageId, ProcessId } from "../../../sim/command.ts";
+import type { MessageId, ProcessId } from "../../../bus/command.ts";
 import { TrackedMap } from "../../../trace/tracked-map.ts";
 import type { Sending } from "../../contract/stack/legs.ts";
 import type { OpenChains } from "../../contract/stack/open-chains.ts";

@@ -8,7 +8,7 @@
  */
 import { MalformedBytes, utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { Id } from "./acl.ts";
 import type { MultiOp, SessionId, WriteCall } from "./api.ts";
 

@@ -1,5 +1,5 @@
 /** Each rule of ZooKeeper and its client that has changed, with the first engine that has it. */
-import { engineRules } from "../../../sim/engine-rules.ts";
+import { engineRules } from "../../../bus/engine-rules.ts";
 
 export const RULES = engineRules({
   /** `close()` ends the client even if no server hears of it. */

@@ -1,6 +1,6 @@
 /** Trace events of ZooKeeper servers and clients. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { SessionId, WatcherMode, WatchEventType, ZkResponse, Zxid } from "./api.ts";
 
 /** Why a member refuses or drops a client, or a client library leaves a server. */
@@ -143,7 +143,7 @@ export type ZooKeeperClientEvent =
 
 export type ZooKeeperEvent = ZooKeeperServerEvent | ZooKeeperClientEvent;
 
-declare module "../../../sim/events.ts" {
+declare module "../../../bus/events.ts" {
   interface Events {
     zookeeper: ZooKeeperEvent;
   }

@@ -7,7 +7,7 @@
 import { utf8Decode, utf8Encode } from "../../../base/bytes.ts";
 import { mixString } from "../../../base/hash.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { SessionId, ZkCredentials, ZkResponse, Zxid } from "./api.ts";
 import type { Pipe, ZkCommand } from "./command.ts";
 import type { ZkRules } from "./releases.ts";

@@ -1,7 +1,7 @@
 /** A member's proposals that have not been applied yet, numbered and kept for re-proposal (see `command.ts`). */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import { type ZkCommand, encodeCommand } from "./command.ts";
 
 interface Sent {

@@ -1,6 +1,6 @@
 /** Emits the trace events for an applied command. */
 import { unreachable } from "../../../base/assert.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { ZooKeeperServerEvent } from "./events.ts";
 import type { ZkApplyResult } from "./machine.ts";
 import type { Tree } from "./tree.ts";

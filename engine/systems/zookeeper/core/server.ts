@@ -12,9 +12,9 @@
 import { present, unreachable } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
 import type { LogCommand } from "../../../replica/command.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { ConnectionId, Stamp } from "../../../sim/process.ts";
-import { running } from "../../../sim/timers.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { ConnectionId, Stamp } from "../../../bus/process.ts";
+import { running } from "../../../bus/timers.ts";
 import { type Acl, allows, authenticated, type Id, idsOf, PERMS } from "./acl.ts";
 import {
   isWrite,

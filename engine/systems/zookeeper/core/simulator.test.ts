@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { CreateMode, ZkCall } from "./api.ts";
 import { type ReceivedNotice, type ZkClientScript, ZkEnsembleFixture } from "./testing.ts";
 

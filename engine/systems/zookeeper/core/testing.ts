@@ -2,11 +2,11 @@
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import type { NodeId } from "../../../raft/types.ts";
 import { Replica } from "../../../replica/replica.ts";
-import type { Command, ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
-import { InlineHost } from "../../../sim/host.ts";
-import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../sim/process.ts";
-import { Simulator, type SimulatorConfig } from "../../../sim/simulator.ts";
+import type { Command, ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
+import { InlineHost } from "../../../bus/host.ts";
+import type { Env, Process, ProcessInput, ProcessSpec, Stamp } from "../../../bus/process.ts";
+import { Simulator, type SimulatorConfig } from "../../../bus/simulator.ts";
 import type { ZkCall } from "./api.ts";
 import { type ZkCheckpoint, type ZkConfig, ZkConn, type ZkNotice } from "./client.ts";
 import { DEFAULT_ZOOKEEPER } from "./server.ts";

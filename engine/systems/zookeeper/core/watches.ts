@@ -4,7 +4,7 @@
  * Watches are not replicated, and last only as long as the connection. A standard watch fires once; a persistent one
  * stays until it is removed. Whether both can coexist on one path depends on the release.
  */
-import type { ConnectionId } from "../../../sim/process.ts";
+import type { ConnectionId } from "../../../bus/process.ts";
 import type { WatcherMode, WatcherType, WatchEvent, WatchEventType, WatchList, Zxid } from "./api.ts";
 import { nodeKey, parentOf, pathAndParents } from "./path.ts";
 import type { ZnodeChange, Tree } from "./tree.ts";

@@ -1,7 +1,7 @@
 /** The trace does not join a client's request to its proposal, but a member proposes in the order in which it receives. */
 import { type Micros, MS } from "../../../base/units.ts";
 import type { RequestKey } from "../../../replica/events.ts";
-import type { MessageId, ProcessId } from "../../../sim/command.ts";
+import type { MessageId, ProcessId } from "../../../bus/command.ts";
 
 export interface Asked {
   readonly client: ProcessId;

@@ -4,7 +4,7 @@
  */
 import { type Micros, SECOND } from "../../../base/units.ts";
 import { type LabConfig, serverIds } from "../../../labs/config.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { Action, Fault } from "../../fault.ts";
 import type { FaultTarget } from "../../target.ts";
 import { contendersOf, minorityOf } from "./setups.ts";

@@ -2,7 +2,7 @@
 import { present } from "../../../base/assert.ts";
 import { clientIds, type LabConfig } from "../../../labs/config.ts";
 import type { SystemRegistry } from "../../../run/registry.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { minimize } from "../../minimize.ts";
 import { LabExecution } from "./execution.ts";
 import type { LabFailure, LabTrial } from "../lab-types.ts";

@@ -2,7 +2,7 @@
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import { isLock, lockNamed } from "../../../labs/catalog.ts";
 import { clientIds, type LabConfig, programOf } from "../../../labs/config.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { LabView } from "../../../trace/lab-view.ts";
 import type { Milestone } from "../../fault.ts";
 import { conditionOf } from "./conditions.ts";

@@ -15,7 +15,7 @@ import {
 import { CONTENDERS, withParams } from "../../../labs/form.ts";
 import type { RunSpec } from "../../../run/config.ts";
 import { labRunConfig } from "../../../run/labs.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import { SYSTEM_INFO } from "../../../systems/all/about.ts";
 import type { LabSetup, SystemInfo } from "../../../systems/contract/config.ts";
 import { timingOf } from "./timing.ts";

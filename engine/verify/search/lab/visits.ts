@@ -1,8 +1,8 @@
 /** Records each time that a client reaches a step, and what the step then does. These visits are the sites of faults. */
 import type { Micros } from "../../../base/units.ts";
 import { RESOURCE } from "../../../labs/config.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import type { System } from "../../../systems/contract/system.ts";
 
 export interface Visit {

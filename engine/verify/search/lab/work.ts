@@ -1,7 +1,7 @@
 /** Whether the clients of a finished run did their work. A lock is trivially safe if they do not. */
 import type { Micros } from "../../../base/units.ts";
 import { clientIds, type LabConfig, paramsOf } from "../../../labs/config.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { LabView } from "../../../trace/lab-view.ts";
 import { contendersOf } from "./setups.ts";
 import type { WorkDone } from "../lab-types.ts";

@@ -2,7 +2,7 @@
 import type { Micros } from "../../../base/units.ts";
 import type { LabConfig } from "../../../labs/config.ts";
 import { driverOffset } from "../../../labs/own/driver.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { Hold, LabView } from "../../../trace/lab-view.ts";
 import type { SessionAction } from "./kinds/session/ledger.ts";
 import { FINAL_STATES, type InjectedLabFault, type LabFailure, type Mistake, type MistakeKind } from "../lab-types.ts";

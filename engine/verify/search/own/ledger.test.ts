@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { RESOURCE } from "../../../labs/config.ts";
 import { ADDRESS, FALLBACK, SECOND_SECTION } from "../../../labs/own/source.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import {
   A,
   B,

@@ -6,7 +6,7 @@
 import { type LabConfig, RESOURCE } from "../../../labs/config.ts";
 import { FALLBACK, lineOfStep, SECOND_SECTION } from "../../../labs/own/source.ts";
 import { systemOf } from "../../../labs/systems.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { clientOf } from "../../../systems/contract/oracle.ts";
 import { rulesOf } from "./kinds/index.ts";
 import type { Ledger, Request, Sent } from "./facts.ts";

@@ -1,6 +1,6 @@
 /** Finds the limit that explains each violation in a run of a user's program, if there is one. */
 import type { Micros } from "../../../base/units.ts";
-import type { ProcessId } from "../../../sim/command.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { Hold } from "../../../trace/lab-view.ts";
 import { rulesOf } from "./kinds/index.ts";
 import type { LabFailure, LimitKind } from "../lab-types.ts";

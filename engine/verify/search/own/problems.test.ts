@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
 import { ADDRESS, ERROR_REPLY, SEMAPHORE, UNSET, type Untested } from "../../../labs/own/source.ts";
-import type { ProcessId } from "../../../sim/command.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { ProcessId } from "../../../bus/command.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { A, believes, labWith, loneRun, reported, scriptedRegistry, step } from "./kinds/testing.ts";
 import { problemIn } from "./problems.ts";
 import type { OwnRun } from "./runs.ts";

@@ -11,7 +11,7 @@ import {
   type Untested,
 } from "../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../run/registry.ts";
-import type { TraceEvent } from "../../../sim/events.ts";
+import type { TraceEvent } from "../../../bus/events.ts";
 import { LONE_RUN_MAX, type OwnRun, ROUNDS_MAX, runCrowd, timeToEnter, valuesIn } from "./runs.ts";
 
 const LOGS_MAX = 5;

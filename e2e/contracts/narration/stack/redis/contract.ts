@@ -1,6 +1,6 @@
 /** The contract of Redis's picture. */
 import { MS } from "../../../../../engine/index.ts";
-import { WALL_AT_START } from "../../../../../engine/sim/clock.ts";
+import { WALL_AT_START } from "../../../../../engine/bus/clock.ts";
 import { type Claim, type Moment, newsOnce, sentences } from "../agreement.ts";
 import { believers, expiryStamps, setbacks } from "../cards.ts";
 import type { Contract } from "../contract.ts";

@@ -1,7 +1,7 @@
 /** The sentences of Redis's picture. */
 import { MS, SECOND } from "../../../../../engine/index.ts";
 import { WARM_UP } from "../../../../../engine/labs/config.ts";
-import { WALL_AT_START } from "../../../../../engine/sim/clock.ts";
+import { WALL_AT_START } from "../../../../../engine/bus/clock.ts";
 import { LOCK_RULES } from "../lock-rules.ts";
 import { type Facts, isTrue, listed, type Rule } from "../rule.ts";
 import { isAsking } from "../truth.ts";

@@ -1,6 +1,6 @@
 /** What Redis's servers really have, read from their memory, and what they have been asked. */
 import { clientName, MS } from "../../../../../engine/index.ts";
-import type { TraceEvent } from "../../../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../../../engine/bus/events.ts";
 import { summarizeValue } from "../../../../../engine/systems/redis/core/messages.ts";
 import { Sentinel } from "../../../../../engine/systems/redis/core/sentinel.ts";
 import { RedisServer } from "../../../../../engine/systems/redis/core/server.ts";

@@ -2,7 +2,7 @@
 import type { Reason } from "../../../../../engine/raft/events.ts";
 import type { ConfState } from "../../../../../engine/raft/types.ts";
 import type { EntryShown } from "../../../../../engine/replica/events.ts";
-import type { TraceEvent } from "../../../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../../../engine/bus/events.ts";
 import { timingOf } from "../../../../../engine/systems/contract/config.ts";
 import type { Sent } from "../raft-record.ts";
 import { type TrueMember, Truth } from "../truth.ts";

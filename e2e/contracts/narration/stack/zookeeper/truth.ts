@@ -1,6 +1,6 @@
 import { clientName } from "../../../../../engine/index.ts";
 import type { EntryShown } from "../../../../../engine/replica/events.ts";
-import type { TraceEvent } from "../../../../../engine/sim/events.ts";
+import type { TraceEvent } from "../../../../../engine/bus/events.ts";
 import { type TrueMember, Truth } from "../truth.ts";
 
 /** What applying one entry did, on the first server that applied it. */

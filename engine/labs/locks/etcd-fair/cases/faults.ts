@@ -1,6 +1,6 @@
 /** Cases for the fair lock: a leader crash, a partitioned holder, and clock faults. */
 import { SECOND } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { A, A_WITH_N1_ALONE, at, B, doing, fairLab, LEADER_IS_N1, LONG, who } from "../../../cases/parts.ts";
 import type { LabCase } from "../../../case.ts";
 

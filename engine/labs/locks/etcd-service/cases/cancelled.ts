@@ -1,6 +1,6 @@
 /** Cases for the Lock service: calls that are cancelled, are partitioned or lose their response. */
 import { MS, SECOND } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, C, doing, SERVERS, who } from "../../../cases/parts.ts";
 import { call, etcdctlClient, LEASE, LOCK } from "../../../cases/terminal.ts";

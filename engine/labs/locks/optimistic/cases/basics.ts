@@ -1,6 +1,6 @@
 /** Cases for optimistic concurrency. A client that finds the version changed retries, so a pause blocks nobody. */
 import { MS, SECOND } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import { A, at, B, before, doing, labOf, who } from "../../../cases/parts.ts";
 import type { LabCase } from "../../../case.ts";

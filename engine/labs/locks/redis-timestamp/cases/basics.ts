@@ -1,7 +1,7 @@
 /** Cases for the Redis timestamp lock. */
 import { MS, SECOND } from "../../../../base/units.ts";
-import { WALL_AT_START } from "../../../../sim/clock.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import { WALL_AT_START } from "../../../../bus/clock.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { A, at, B, before, C, doing, LONG, N1, redisLab, WARM_UP, who } from "../../../cases/parts.ts";
 import { holderEnds } from "../../../cases/plots.ts";
 import { redisCli } from "../../../cases/terminal.ts";

@@ -4,9 +4,9 @@
  */
 import { present } from "../../../../base/assert.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { Env, ProcessInput, Stamp } from "../../../../sim/process.ts";
-import { running } from "../../../../sim/timers.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import type { Env, ProcessInput, Stamp } from "../../../../bus/process.ts";
+import { running } from "../../../../bus/timers.ts";
 import type { Driver, DriverOutcome } from "../../../../systems/contract/driver.ts";
 import { type ConnEvent, RedisConn } from "../../../../systems/redis/core/client.ts";
 import { summarizeReply } from "../../../../systems/redis/core/messages.ts";

@@ -1,6 +1,6 @@
 /** Cases for Redlock. */
 import { SECOND } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { A, at, B, LONG, N1, N2, N3, redisLab, who } from "../../../cases/parts.ts";
 import type { LabCase } from "../../../case.ts";
 

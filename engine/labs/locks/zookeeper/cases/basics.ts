@@ -1,6 +1,6 @@
 /** Cases for the ZooKeeper lock: queueing, sessions, watches and sequence numbers. */
 import { SECOND } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { LabClientSpec, LabConfig } from "../../../config.ts";
 import type { LockParams } from "../../../program.ts";
 import { A, at, B, before, C, labOf, SERVERS, who } from "../../../cases/parts.ts";

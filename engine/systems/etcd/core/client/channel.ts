@@ -12,8 +12,8 @@
 import { assert, present } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { ConnectionId, Env, Out, ProcessInput, Stamp } from "../../../../sim/process.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import type { ConnectionId, Env, Out, ProcessInput, Stamp } from "../../../../bus/process.ts";
 import { errorName, type EtcdError } from "../api/errors.ts";
 import { watchBytes, WINDOW_UPDATE_BYTES } from "../api/flow.ts";
 import type { ResponseHeader, WatchResponse } from "../api/messages.ts";

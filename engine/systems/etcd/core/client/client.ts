@@ -11,8 +11,8 @@
  */
 import { rngFromState, type RngState } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { Env, ProcessInput, Stamp } from "../../../../sim/process.ts";
-import { nearest, running } from "../../../../sim/timers.ts";
+import type { Env, ProcessInput, Stamp } from "../../../../bus/process.ts";
+import { nearest, running } from "../../../../bus/timers.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { type RequestOf, type StreamMethod, UNARY, type UnaryMethod } from "../api/methods.ts";

@@ -1,6 +1,6 @@
 /** Client configuration, modelled on clientv3's Config. */
 import { type Micros, MS, SECOND } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { type EtcdRelease, NEWEST } from "../releases.ts";
 
 export interface EtcdClientConfig {

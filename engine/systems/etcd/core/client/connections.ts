@@ -4,9 +4,9 @@
  */
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { ConnectionId, Env, Out } from "../../../../sim/process.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { ConnectionId, Env, Out } from "../../../../bus/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { ClientFrame } from "../api/methods.ts";
 import { RULES } from "../engine-rules.ts";

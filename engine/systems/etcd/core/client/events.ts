@@ -3,7 +3,7 @@
  * client's own number for a call or stream.
  */
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
@@ -112,7 +112,7 @@ export type SessionEnd = "closed" | KeepAliveLoss;
 
 export type EtcdClientEvent = ChannelEvent | WatcherEvent | KeeperEvent | ConcurrencyEvent;
 
-declare module "../../../../sim/events.ts" {
+declare module "../../../../bus/events.ts" {
   interface Events {
     etcdClient: EtcdClientEvent;
   }

@@ -12,7 +12,7 @@
  * in clientv3. `concurrency/election.ts` therefore observes with Range, which is retried, and Watch, which resumes.
  */
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { CODES, type EtcdError, errorName, type EtcdErrorName } from "../api/errors.ts";
 import { METHODS, type StreamMethod, UNARY, type UnaryMethod } from "../api/methods.ts";
 import type { EtcdClientConfig } from "./config.ts";

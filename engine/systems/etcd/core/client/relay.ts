@@ -4,10 +4,10 @@
  * client.
  */
 import { MalformedBytes } from "../../../../base/bytes.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { OutsideInput } from "../../../../sim/commands/outside.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { ConnectionId, Env, Process, ProcessInput } from "../../../../sim/process.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import type { OutsideInput } from "../../../../bus/commands/outside.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { ConnectionId, Env, Process, ProcessInput } from "../../../../bus/process.ts";
 import { type Bytes, toArray } from "../api/bytes.ts";
 import { CODES } from "../api/errors.ts";
 import { type AnyMethod, type ClientFrame, isMethod, isStream, METHODS, type ServerFrame } from "../api/methods.ts";
@@ -35,7 +35,7 @@ export type RelayEvent = { readonly connection: number } & (
   | { readonly type: "outside-heard"; readonly method: AnyMethod; readonly frame: RelayResponse }
 );
 
-declare module "../../../../sim/events.ts" {
+declare module "../../../../bus/events.ts" {
   interface Events {
     outside: RelayEvent;
   }

@@ -3,8 +3,8 @@
  * itself under a lease. It retries failed calls, and registers again after it has lost its lease.
  */
 import { type Micros, SECOND } from "../../../../base/units.ts";
-import type { Env, Process, ProcessInput, Stamp } from "../../../../sim/process.ts";
-import { nearest } from "../../../../sim/timers.ts";
+import type { Env, Process, ProcessInput, Stamp } from "../../../../bus/process.ts";
+import { nearest } from "../../../../bus/timers.ts";
 import { type Bytes, prefixEnd } from "../api/bytes.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
 import { Compare, PutRequest, RequestOp } from "../api/messages.ts";

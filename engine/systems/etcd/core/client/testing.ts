@@ -1,8 +1,8 @@
 /** Test fixture: an etcd client whose inputs and server responses are supplied by the test. */
 import { rngFor } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import { type ConnectionId, EffectList, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import { type ConnectionId, EffectList, type ProcessInput, type Stamp } from "../../../../bus/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { ClientFrame, ServerFrame } from "../api/methods.ts";
 import { type ClientOutcome, EtcdClient } from "./client.ts";

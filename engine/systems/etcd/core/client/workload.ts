@@ -6,8 +6,8 @@
 import { assert, unreachable } from "../../../../base/assert.ts";
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
 import { type Micros, SECOND } from "../../../../base/units.ts";
-import type { Env, Process, ProcessInput, Stamp } from "../../../../sim/process.ts";
-import { nearest } from "../../../../sim/timers.ts";
+import type { Env, Process, ProcessInput, Stamp } from "../../../../bus/process.ts";
+import { nearest } from "../../../../bus/timers.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";
@@ -65,7 +65,7 @@ export type WorkloadEvent =
       readonly events: readonly Event[];
     };
 
-declare module "../../../../sim/events.ts" {
+declare module "../../../../bus/events.ts" {
   interface Events {
     workload: WorkloadEvent;
   }

@@ -1,5 +1,5 @@
 /** A tutorial names its author's machines, certificates and passwords. This lets ours stand in for them. */
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
 
 /** All terminals share this, so that an address means one member, and each thing is said once. */

@@ -1,5 +1,5 @@
 /** A console's configuration, and the events that it adds to the trace. */
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { Bytes } from "../api/bytes.ts";
 import type { EtcdRelease } from "../releases.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";
@@ -35,7 +35,7 @@ export type ConsoleEvent =
   | BackupsEvent
   | { readonly type: "console-exit"; readonly code: number };
 
-declare module "../../../../sim/events.ts" {
+declare module "../../../../bus/events.ts" {
   interface Events {
     console: ConsoleEvent;
   }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { rngFor } from "../../../../base/rng.ts";
 import { SECOND } from "../../../../base/units.ts";
-import type { ConsoleInput, ProcessId } from "../../../../sim/command.ts";
-import { EffectList, type ProcessInput } from "../../../../sim/process.ts";
+import type { ConsoleInput, ProcessId } from "../../../../bus/command.ts";
+import { EffectList, type ProcessInput } from "../../../../bus/process.ts";
 import { toText } from "../api/bytes.ts";
 import { etcdError } from "../api/errors.ts";
 import { KeyValue, Member, MemberAddResponse, PutResponse, RangeResponse, ResponseHeader } from "../api/messages.ts";

@@ -1,9 +1,9 @@
 /** The console process: a simulated client machine that runs a shell with etcdctl and etcdutl, and has its own files. */
 import { type Rng, rngFromState, type RngState } from "../../../../base/rng.ts";
-import type { ConsoleInput } from "../../../../sim/command.ts";
-import type { LaunchResult } from "../../../../sim/launch.ts";
-import { type Env, type Process, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
-import { nearest } from "../../../../sim/timers.ts";
+import type { ConsoleInput } from "../../../../bus/command.ts";
+import type { LaunchResult } from "../../../../bus/launch.ts";
+import { type Env, type Process, type ProcessInput, type Stamp } from "../../../../bus/process.ts";
+import { nearest } from "../../../../bus/timers.ts";
 import { areBytes, type Bytes, fromText } from "../api/bytes.ts";
 import { engineRulesOf } from "../shell/engine-rules.ts";
 import type { Variables } from "../shell/expand.ts";

@@ -5,7 +5,7 @@
  * which models os.Exit.
  */
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { type Bytes, fromText, toText } from "../api/bytes.ts";
 import { codeName, CODES, type EtcdError } from "../api/errors.ts";
 import type { RequestOf, UnaryMethod } from "../api/methods.ts";

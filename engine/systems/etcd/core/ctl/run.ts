@@ -10,9 +10,9 @@
 import { assert, present } from "../../../../base/assert.ts";
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { Env, Out, ProcessInput, Stamp } from "../../../../sim/process.ts";
-import { running } from "../../../../sim/timers.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import type { Env, Out, ProcessInput, Stamp } from "../../../../bus/process.ts";
+import { running } from "../../../../bus/timers.ts";
 import { fromText, toText } from "../api/bytes.ts";
 import { errorName } from "../api/errors.ts";
 import type { EtcdTicket } from "../client/channel.ts";

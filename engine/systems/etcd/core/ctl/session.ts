@@ -2,9 +2,9 @@
 import { assert } from "../../../../base/assert.ts";
 import type { Rng } from "../../../../base/rng.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import { type ConnectionId, type Env, type ProcessInput, type Stamp } from "../../../../sim/process.ts";
-import { running } from "../../../../sim/timers.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import { type ConnectionId, type Env, type ProcessInput, type Stamp } from "../../../../bus/process.ts";
+import { running } from "../../../../bus/timers.ts";
 import { needsShell } from "../shell/commands.ts";
 import type { EngineRules } from "../shell/engine-rules.ts";
 import type { Variables } from "../shell/expand.ts";

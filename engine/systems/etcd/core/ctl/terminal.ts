@@ -2,7 +2,7 @@
  * How a run's terminals work together. A command such as `watch` never ends, so the lines after it go on in the first
  * terminal that is free. Each terminal tells the others which watch it runs, and what it has learnt about an article.
  */
-import type { ProcessId } from "../../../../sim/command.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import type { EngineRules } from "../shell/engine-rules.ts";
 import { quoteWord } from "../shell/grammar.ts";
 import type { ConsoleMessage } from "../shell/messages.ts";

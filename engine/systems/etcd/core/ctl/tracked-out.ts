@@ -1,6 +1,6 @@
 import type { ByteSequence } from "../../../../base/spliced-bytes.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { ConnectionId, Out } from "../../../../sim/process.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import type { ConnectionId, Out } from "../../../../bus/process.ts";
 
 /** An `Out` that tracks open connections, so that they can be closed when a command exits. */
 export class TrackedOut implements Out {

@@ -3,8 +3,8 @@
  * and a linearizable read waits for a ReadIndex round, in which the leader confirms its commit index with a quorum.
  */
 import { unreachable } from "../../../../base/assert.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { Stamp } from "../../../../bus/process.ts";
 import * as check from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import { NO_LEASE } from "../api/ids.ts";

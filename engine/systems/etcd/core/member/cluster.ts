@@ -3,7 +3,7 @@
  * cluster without a running quorum.
  */
 import type { ConfChange } from "../../../../raft/conf-change.ts";
-import type { Stamp } from "../../../../sim/process.ts";
+import type { Stamp } from "../../../../bus/process.ts";
 import { CODES, type EtcdError, etcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import { type ClusterMember, encodeChange, type MemberChange } from "../cluster/membership.ts";

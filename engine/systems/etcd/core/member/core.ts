@@ -2,7 +2,7 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { ServiceHost } from "../../../../replica/service.ts";
-import type { ConnectionId, Env, Stamp } from "../../../../sim/process.ts";
+import type { ConnectionId, Env, Stamp } from "../../../../bus/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import type { ResponseHeader } from "../api/messages.ts";

@@ -8,7 +8,7 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
-import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
+import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
 import { errorName, type EtcdError, etcdError } from "../api/errors.ts";
 import { dialTimeout, forwardRetryInterval, requestTimeout } from "./config.ts";
 import { isFailure, type MemberCore, earlierTime } from "./core.ts";

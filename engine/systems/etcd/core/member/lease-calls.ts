@@ -3,8 +3,8 @@
  * (`leases.ts`).
  */
 import { mixString } from "../../../../base/hash.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { Stamp } from "../../../../bus/process.ts";
 import type { EtcdError } from "../api/errors.ts";
 import { id64, type LeaseId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";

@@ -8,8 +8,8 @@
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import type { PeerStatus } from "../../../../raft/peer.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { Stamp } from "../../../../bus/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } from "../api/messages.ts";

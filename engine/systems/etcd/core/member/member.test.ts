@@ -3,7 +3,7 @@ import { MS, SECOND } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
 import { LogCommand } from "../../../../replica/command.ts";
 import type { ServiceHost } from "../../../../replica/service.ts";
-import type { Stamp } from "../../../../sim/process.ts";
+import type { Stamp } from "../../../../bus/process.ts";
 import { MAX_REQUEST_BYTES, MAX_TXN_OPS } from "../api/check.ts";
 import { InternalRaftRequest } from "../api/messages.ts";
 import { create, encode } from "../api/proto.ts";

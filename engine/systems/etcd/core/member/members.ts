@@ -5,8 +5,8 @@
 import { type Micros, SECOND } from "../../../../base/units.ts";
 import type { ConfChange } from "../../../../raft/conf-change.ts";
 import type { NodeId } from "../../../../raft/types.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { MemberId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";

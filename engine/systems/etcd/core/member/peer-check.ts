@@ -6,7 +6,7 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
-import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
+import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
 import { type MemberCore, earlierTime } from "./core.ts";
 
 /** `accepted`: the process is running or paused. `refused`: it is down. A partitioned or slow peer has no entry. */

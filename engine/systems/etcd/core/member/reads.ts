@@ -4,8 +4,8 @@
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { ServiceTicket } from "../../../../replica/service.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { Stamp } from "../../../../bus/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { GrpcMetadata, UnaryMethod } from "../api/methods.ts";
 import { RULES } from "../engine-rules.ts";

@@ -5,8 +5,8 @@
  * A routine's errors have the code Unknown, except for DeadlineExceeded, which gRPC recognises itself.
  */
 import { unreachable } from "../../../../base/assert.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
 import type { Bytes } from "../api/bytes.ts";
 import { CODES, type EtcdError } from "../api/errors.ts";
 import { type LeaseId, NO_LEASE } from "../api/ids.ts";

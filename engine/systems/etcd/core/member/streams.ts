@@ -6,9 +6,9 @@
  *
  * A member that has just started listens, but reads nothing until `serve` is called (etcd embed/serve.go).
  */
-import type { ProcessId } from "../../../../sim/command.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
-import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
 import { checkRange } from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";

@@ -3,7 +3,7 @@
  * its last use on this member, by this member's clock. Tokens are replicated, but their expiry is not.
  */
 import type { Micros } from "../../../../base/units.ts";
-import { predates } from "../../../../sim/engine-rules.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
 import { type GrpcMetadata, PROBE_TOKEN } from "../api/methods.ts";
 import { RULES } from "../engine-rules.ts";
 import type { MemberCore } from "./core.ts";

@@ -4,8 +4,8 @@
  * An unsynced watcher is still catching up on history. A victim is a watcher whose stream's send buffer was full.
  */
 import { type Micros, MS } from "../../../../base/units.ts";
-import { GRPC_OVERHEAD_BYTES } from "../../../../sim/commands/outside.ts";
-import type { ConnectionId, Stamp } from "../../../../sim/process.ts";
+import { GRPC_OVERHEAD_BYTES } from "../../../../bus/commands/outside.ts";
+import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
 import { FROM_KEY } from "../api/bytes.ts";
 import { codeName, type EtcdError } from "../api/errors.ts";
 import { eventBytes } from "../api/flow.ts";

@@ -1,6 +1,6 @@
 /** Each rule of the console that has changed, with the first engine that has it. */
-import { engineRules, predates } from "../../../../sim/engine-rules.ts";
-import type { Env } from "../../../../sim/process.ts";
+import { engineRules, predates } from "../../../../bus/engine-rules.ts";
+import type { Env } from "../../../../bus/process.ts";
 
 const RULES = engineRules({
   /** A pasted lease ID is replaced by the one that was granted here. */

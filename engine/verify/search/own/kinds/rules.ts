@@ -3,7 +3,7 @@ import type { Micros } from "../../../../base/units.ts";
 import type { LabConfig } from "../../../../labs/config.ts";
 import type { LabSource, Untested } from "../../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../../run/registry.ts";
-import type { TraceEvent } from "../../../../sim/events.ts";
+import type { TraceEvent } from "../../../../bus/events.ts";
 import type { Hold } from "../../../../trace/lab-view.ts";
 import type { LimitKind, Mistake } from "../../lab-types.ts";
 import type { Ledger, Run, Sent } from "../facts.ts";

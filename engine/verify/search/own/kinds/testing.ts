@@ -5,10 +5,10 @@ import { clusterOf, DEFAULT_PARAMS, type LabConfig } from "../../../../labs/conf
 import type { Waits } from "../../../../labs/events.ts";
 import type { LabSource } from "../../../../labs/own/source.ts";
 import { REGISTER_ONLY, type SystemRegistry } from "../../../../run/registry.ts";
-import { WALL_AT_START } from "../../../../sim/clock.ts";
-import type { ProcessId } from "../../../../sim/command.ts";
-import type { TraceEvent } from "../../../../sim/events.ts";
-import type { Out, Process } from "../../../../sim/process.ts";
+import { WALL_AT_START } from "../../../../bus/clock.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
+import type { TraceEvent } from "../../../../bus/events.ts";
+import type { Out, Process } from "../../../../bus/process.ts";
 import { simulatorConfigOf } from "../../../../systems/contract/cluster.ts";
 import type { Hold, HoldEnding, LabView, ResourceWrite } from "../../../../trace/lab-view.ts";
 import type { InjectedLabFault, LabFault, LabFaultKind, Mistake, MistakeKind } from "../../lab-types.ts";

@@ -5,7 +5,7 @@ import { NO_CONF } from "../../../../../raft/configuration.ts";
 import type { NodeId } from "../../../../../raft/types.ts";
 import { Deduplicator } from "../../../../../replica/deduplicator.ts";
 import { encodeSnapshot, snapshotFileName } from "../../../../../replica/snapshot-file.ts";
-import type { Launch } from "../../../../../sim/launch.ts";
+import type { Launch } from "../../../../../bus/launch.ts";
 import { Wal } from "../../../../../wal/wal.ts";
 import { type Bytes, fromArray, fromText, toText } from "../../api/bytes.ts";
 import { type ClusterMember, memberIdOf } from "../../cluster/membership.ts";

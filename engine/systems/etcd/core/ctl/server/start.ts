@@ -2,9 +2,9 @@
  * Handles `etcd …` at the console: decides which machine to start and from which data. Like a service manager, it
  * returns at once.
  */
-import type { ProcessId } from "../../../../../sim/command.ts";
-import { predates } from "../../../../../sim/engine-rules.ts";
-import type { Launch } from "../../../../../sim/launch.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
+import { predates } from "../../../../../bus/engine-rules.ts";
+import type { Launch } from "../../../../../bus/launch.ts";
 import { RULES } from "../../engine-rules.ts";
 import { DEFAULT_QUOTA_BYTES } from "../../member/config.ts";
 import type { EtcdRelease } from "../../releases.ts";

@@ -2,9 +2,9 @@
  * Starts members for the console and reports the result. A start requested by the UI runs beside the foreground
  * command, as if from a second terminal, so a watch can stay open across a restore.
  */
-import type { ProcessId } from "../../../../../sim/command.ts";
-import type { LaunchResult } from "../../../../../sim/launch.ts";
-import type { Out } from "../../../../../sim/process.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
+import type { LaunchResult } from "../../../../../bus/launch.ts";
+import type { Out } from "../../../../../bus/process.ts";
 import type { Files } from "../../shell/files.ts";
 import type { ConsoleMessage } from "../../shell/messages.ts";
 import { isBackup } from "../snapshot-file.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { ProcessId } from "../../../../../sim/command.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { NO_LEASE } from "../../../../../systems/etcd/core/api/ids.ts";
 import type { KeyChange, Request, Sent } from "../../facts.ts";
 import type { LockRules } from "../rules.ts";

@@ -1,8 +1,8 @@
 /** Who changed the lock's key in Redis or etcd. */
 import type { Micros } from "../../../../../base/units.ts";
 import type { LabConfig } from "../../../../../labs/config.ts";
-import type { ProcessId } from "../../../../../sim/command.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { clientOf } from "../../../../../systems/contract/oracle.ts";
 import { NO_LEASE } from "../../../../../systems/etcd/core/api/ids.ts";
 import { Ownership } from "../../../../../systems/etcd/ownership.ts";

@@ -1,7 +1,7 @@
 /** The limits of every lock whose key expires. */
 import type { Micros } from "../../../../../base/units.ts";
 import { isHolderShown } from "../../../../../labs/own/source.ts";
-import type { ProcessId } from "../../../../../sim/command.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
 import type { Hold } from "../../../../../trace/lab-view.ts";
 import { untilOf } from "../../../lab-faults.ts";
 import type { LimitKind } from "../../../lab-types.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { HOUR, type Micros, MS, SECOND, WEEK } from "../../../../../base/units.ts";
-import type { ProcessId } from "../../../../../sim/command.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import type { OwnRun } from "../../runs.ts";
 import { A, B, believes, commandRan, keyGone, keySet, labWith, loneRun, scriptedRegistry } from "../testing.ts";
 import { REDIS_KEY_RULES } from "./rules.ts";

@@ -5,7 +5,7 @@ import { type LabConfig, OWN_TIME_LIMITS } from "../../../../../labs/config.ts";
 import { withParams } from "../../../../../labs/form.ts";
 import { isHolderShown, type LabSource } from "../../../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../../../run/registry.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { expiriesIn, historyOf, type OwnRun, runBehindHolder, timeToEnter } from "../../runs.ts";
 import type { FoundLock } from "../rules.ts";
 

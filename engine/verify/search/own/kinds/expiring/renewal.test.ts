@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { MS, SECOND } from "../../../../../base/units.ts";
 import { RESOURCE } from "../../../../../labs/config.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { sha1Hex } from "../../../../../systems/redis/core/script-engine.ts";
 import { A, believes, commandRan, frame, keySet, labWith, loneRun, traced } from "../testing.ts";
 import { ETCD_KEY_RULES, REDIS_KEY_RULES } from "./rules.ts";

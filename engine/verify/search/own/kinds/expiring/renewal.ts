@@ -2,7 +2,7 @@
 import { type Micros, MS } from "../../../../../base/units.ts";
 import { type LabConfig, serverIds } from "../../../../../labs/config.ts";
 import { systemOf } from "../../../../../labs/systems.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import type { ClientCommand } from "../../../../../systems/redis/core/protocol.ts";
 import { sha1Hex } from "../../../../../systems/redis/core/script-engine.ts";
 import { expiriesIn, type OwnRun } from "../../runs.ts";

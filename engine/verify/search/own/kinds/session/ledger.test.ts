@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { tagOfKey } from "../../../../../systems/postgres/advisory-key.ts";
 import { A, B, believes, frame, labWith, step, traced } from "../testing.ts";
 import type { SessionAction } from "./ledger.ts";

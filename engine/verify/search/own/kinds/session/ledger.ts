@@ -1,8 +1,8 @@
 /** What a user's program did on each of its connections to PostgreSQL, and from which line. */
 import type { Micros } from "../../../../../base/units.ts";
 import { CLOSE_STEP, lineOfStep } from "../../../../../labs/own/source.ts";
-import type { ProcessId } from "../../../../../sim/command.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { ProcessId } from "../../../../../bus/command.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { clientOf } from "../../../../../systems/contract/oracle.ts";
 import { tagOfKey } from "../../../../../systems/postgres/advisory-key.ts";
 import type { PgClientMessage, PgServerMessage } from "../../../../../systems/postgres/core/protocol.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type Micros, MS, SECOND } from "../../../../../base/units.ts";
-import type { TraceEvent } from "../../../../../sim/events.ts";
+import type { TraceEvent } from "../../../../../bus/events.ts";
 import { tagOfKey } from "../../../../../systems/postgres/advisory-key.ts";
 import { A, B, believes, labWith, loneRun, scriptedRegistry, traced } from "../testing.ts";
 import { SESSION_RULES } from "./rules.ts";
