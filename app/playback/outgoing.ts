@@ -2,7 +2,7 @@
  * A run as it leaves the page. Every link, file, image and trace is made from an `OutgoingRun`, so all of them have the same
  * moment and the same masks. Loaded when a run is first shared.
  */
-import type { Annotation } from "../../engine/api/narration.ts";
+import type { Annotation } from "../../engine/api/annotate.ts";
 import {
   type MaskProblem,
   maskProblemText,

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { CORPUS } from "../../e2e/stored/corpus.ts";
-import type { Annotation } from "../../engine/api/narration.ts";
+import type { Annotation } from "../../engine/api/annotate.ts";
 import { inMicros, type ProcessId, replaysExactly, SECOND } from "../../engine/index.ts";
 import { layOut } from "../../engine/api/replay.ts";
 import { inPageCoordinator } from "../../engine/worker/in-page-systems.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Annotation } from "../../engine/api/narration.ts";
+import type { Annotation } from "../../engine/api/annotate.ts";
 import { ENGINE_VERSION, SECOND } from "../../engine/index.ts";
 import { labOf } from "../../engine/labs/cases/parts.ts";
 import { cluster, N1 } from "../../engine/run/cases/case.ts";

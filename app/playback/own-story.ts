@@ -9,7 +9,7 @@ import {
   recordedPlot,
   withTimes,
   withValidLabels,
-} from "../../engine/api/narration.ts";
+} from "../../engine/api/annotate.ts";
 import { FILE_LIMITS, type Micros, type RunRecording } from "../../engine/index.ts";
 import { plotOf } from "../../engine/api/replay.ts";
 import { decodeLink, type LinkResult, refuse, type SharedRun } from "../shared/link/link.ts";

@@ -3,7 +3,7 @@
  * keyboard shortcuts. `replay/` implements it with a precomputed replay, and `live/` with a running simulation.
  * Times are simulated microseconds since the run began. A page's clock shows them minus `PlaybackPosition.origin`.
  */
-import type { TimedAnnotation } from "../../engine/api/narration.ts";
+import type { TimedAnnotation } from "../../engine/api/annotate.ts";
 import type {
   Branches,
   Command,

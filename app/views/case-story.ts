@@ -1,4 +1,4 @@
-import { ANNOTATION_LIMITS } from "../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS } from "../../engine/api/annotate.ts";
 import { inMicros, SECOND } from "../../engine/index.ts";
 import { plotOf } from "../../engine/api/replay.ts";
 import { runTitle } from "./run-title.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { lockRun, OWN_RUNS, releasedRun } from "../../../e2e/browser/layout/own-runs.ts";
 import { CORPUS, RUN_FILES } from "../../../e2e/stored/corpus.ts";
-import { ANNOTATION_LIMITS } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS } from "../../../engine/api/annotate.ts";
 import { present } from "../../../engine/base/assert.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { layOut } from "../../../engine/api/replay.ts";

@@ -5,7 +5,7 @@ import {
   type CaptionView,
   highlightsOf,
   pictureViews,
-} from "../../../engine/api/narration.ts";
+} from "../../../engine/api/annotate.ts";
 import type { RunSpec } from "../../../engine/index.ts";
 import type { Replay } from "../../../engine/api/replay.ts";
 import { canFold } from "../../views/picture/layouts/folded/rules.ts";

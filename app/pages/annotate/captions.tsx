@@ -1,6 +1,6 @@
 /** The list of captions, with the fields of the selected one, and the suggestions. */
 import { type ReactNode, useEffect, useRef } from "react";
-import { ANNOTATION_LIMITS, type CaptionView, highlightsOf } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS, type CaptionView, highlightsOf } from "../../../engine/api/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";

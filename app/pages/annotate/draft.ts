@@ -1,5 +1,5 @@
 /** The annotation being edited, and the edits that keep it valid: captions stay in order, inside the story's span. */
-import { ANNOTATION_LIMITS, type Caption, type TimedAnnotation } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS, type Caption, type TimedAnnotation } from "../../../engine/api/annotate.ts";
 import type { DraftText } from "../../shared/link/saved-drafts.ts";
 
 /** What the author has typed in fields that did not accept it, by field or by labelled part. It is never published. */

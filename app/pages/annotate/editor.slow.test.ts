@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { ANNOTATION_LIMITS } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS } from "../../../engine/api/annotate.ts";
 import { DEFAULT_CONFIG, SECOND } from "../../../engine/index.ts";
 import { crash, N1 } from "../../../engine/run/cases/case.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";

@@ -9,7 +9,7 @@ import {
   recordedPlot,
   type TimedAnnotation,
   withValidLabels,
-} from "../../../engine/api/narration.ts";
+} from "../../../engine/api/annotate.ts";
 import { inMicros, type Micros, present, type RunRecording, SECOND } from "../../../engine/index.ts";
 import type { Replay } from "../../../engine/api/replay.ts";
 import { messageOf } from "../../playback/engine/engine.ts";

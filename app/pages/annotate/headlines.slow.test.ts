@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS, type TimedAnnotation } from "../../../engine/api/annotate.ts";
 import { inMicros } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";

@@ -5,7 +5,7 @@ import {
   type NotableEvent,
   notableEvents,
   RANKS,
-} from "../../../engine/api/narration.ts";
+} from "../../../engine/api/annotate.ts";
 import { inMicros, type Micros } from "../../../engine/index.ts";
 import { instantsOf, type Replay } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";

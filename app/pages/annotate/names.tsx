@@ -1,6 +1,6 @@
 /** The author's labels for the servers, the clients and the resource. */
 import { useRef, useState } from "react";
-import { type LabelProblem, labelledParts, labelProblem, PART_LABEL_MAX } from "../../../engine/api/narration.ts";
+import { type LabelProblem, labelledParts, labelProblem, PART_LABEL_MAX } from "../../../engine/api/annotate.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useReplayState } from "../../playback/replay/use.ts";

@@ -1,6 +1,6 @@
 /** The editor's page: the writer's text on the left, and the story as readers see it on the right. */
 import { useState } from "react";
-import { ANNOTATION_LIMITS } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS } from "../../../engine/api/annotate.ts";
 import type { MaskChoiceProps } from "../../features/share/mask-choice.tsx";
 import ShareDialog from "../../features/share/share-dialog.tsx";
 import { classes } from "../../shared/ui/css.ts";

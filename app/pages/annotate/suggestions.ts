@@ -1,4 +1,4 @@
-import { type Caption, highlightsOf } from "../../../engine/api/narration.ts";
+import { type Caption, highlightsOf } from "../../../engine/api/annotate.ts";
 import { inMicros, SECOND } from "../../../engine/index.ts";
 import type { Replay, TimeSpan } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";

@@ -1,6 +1,6 @@
 /** The editor's timeline. Its axis is simulated time, because the story's own axis changes whenever a caption moves. */
 import { useMemo } from "react";
-import { ANNOTATION_LIMITS } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS } from "../../../engine/api/annotate.ts";
 import { inMicros, MS } from "../../../engine/index.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { linearAxis, type TimeAxis } from "../../shared/draw/lanes.ts";

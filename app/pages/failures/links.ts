@@ -1,5 +1,5 @@
 /** The links of a search and of its runs. They are ordinary links to a run. */
-import { recordedPlot } from "../../../engine/api/narration.ts";
+import { recordedPlot } from "../../../engine/api/annotate.ts";
 import type { Micros, RecordedStory } from "../../../engine/index.ts";
 import type { SharedRecording } from "../../playback/outgoing.ts";
 import type { Compute } from "../../playback/playback.ts";

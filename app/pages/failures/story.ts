@@ -1,5 +1,6 @@
 /** Turns a run of the search into a story, with captions that lead from the fault to the failure. */
-import { type Annotation, ANNOTATION_LIMITS, type Caption, narrate } from "../../../engine/api/narration.ts";
+import { type Annotation, ANNOTATION_LIMITS, type Caption } from "../../../engine/api/annotate.ts";
+import { narrate } from "../../../engine/api/narrator.ts";
 import { clientName, type Micros, MS, type ProcessId, SECOND } from "../../../engine/index.ts";
 import type { LabFailure, LabTrialRun } from "../../../engine/api/fault-search.ts";
 import type { Lang } from "../../i18n/lang.ts";

@@ -1,5 +1,5 @@
 /** Loads the file that `lockstep open` serves. It is a module, because the page's policy allows scripts but no `fetch`. */
-import { fromFirstFault } from "../../../engine/api/narration.ts";
+import { fromFirstFault } from "../../../engine/api/annotate.ts";
 import type { LinkResult, SharedRun } from "../../shared/link/link.ts";
 import { decodeFile } from "../../shared/link/run-file.ts";
 

@@ -1,5 +1,5 @@
 /** The run and the captions with which the editor opens, for whatever is being played. */
-import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/api/narration.ts";
+import { ANNOTATION_LIMITS, type Annotation, type Caption } from "../../../engine/api/annotate.ts";
 import { type Micros, type RunRecording, SECOND, timingOf } from "../../../engine/index.ts";
 import {
   type Chapter,

@@ -1,4 +1,4 @@
-import { hasAuthorsWords } from "../../../engine/api/narration.ts";
+import { hasAuthorsWords } from "../../../engine/api/annotate.ts";
 import type { StoryBundle } from "../../playback/playback.ts";
 import type { TalkStrings } from "./messages.ts";
 

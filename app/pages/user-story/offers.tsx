@@ -1,5 +1,5 @@
 /** What the story page offers for a user's own story, which is not part of the course. */
-import { hasAuthorsWords } from "../../../engine/api/narration.ts";
+import { hasAuthorsWords } from "../../../engine/api/annotate.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";

@@ -1,6 +1,6 @@
 /** Opens a user's own story from the URL: to watch it, to present it (`?present`) or to edit it (`?annotate`). */
 import { createStore } from "zustand/vanilla";
-import { withTimes } from "../../../engine/api/narration.ts";
+import { withTimes } from "../../../engine/api/annotate.ts";
 import { SECOND } from "../../../engine/index.ts";
 import type { LinkResult, SharedRun } from "../../shared/link/link.ts";
 import { isWrittenHere } from "../../shared/link/saved-drafts.ts";

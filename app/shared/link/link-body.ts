@@ -1,6 +1,6 @@
 /** The schema of a link's or run file's body: the run, the position in it, and the page's state. */
 import * as v from "valibot";
-import type { Annotation } from "../../../engine/api/narration.ts";
+import type { Annotation } from "../../../engine/api/annotate.ts";
 import {
   CommandSchema,
   type Branch,

@@ -4,7 +4,7 @@
  * then validates every field.
  */
 import * as v from "valibot";
-import { type Annotation, withTimes } from "../../../engine/api/narration.ts";
+import { type Annotation, withTimes } from "../../../engine/api/annotate.ts";
 import {
   bodyOf,
   type Branches,

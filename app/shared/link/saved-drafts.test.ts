@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from "vitest";
-import type { Annotation } from "../../../engine/api/narration.ts";
+import type { Annotation } from "../../../engine/api/annotate.ts";
 import { bodyOf, DEFAULT_CONFIG, LINK_LIMITS, SECOND } from "../../../engine/index.ts";
 import { fakeStorage } from "../testing.ts";
 import { parseRun, type SharedRun } from "./link.ts";

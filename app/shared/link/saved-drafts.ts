@@ -3,7 +3,7 @@
  * stored: the run itself is in the URL.
  */
 import * as v from "valibot";
-import { type Annotation, type TimedAnnotation, withTimes } from "../../../engine/api/narration.ts";
+import { type Annotation, type TimedAnnotation, withTimes } from "../../../engine/api/annotate.ts";
 import { bodyOf, FILE_LIMITS, isEqual, type RunSpec, type RunToShare } from "../../../engine/index.ts";
 import { fingerprint } from "../fingerprint.ts";
 import { readStored, writeStored } from "../storage.ts";

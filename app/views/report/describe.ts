@@ -1,6 +1,6 @@
 /** Describes a run of the search in sentences. Each clause rests on the run's faults, failures or account. */
 import { localize } from "../../i18n/messages.ts";
-import { narrate } from "../../../engine/api/narration.ts";
+import { narrate } from "../../../engine/api/narrator.ts";
 import {
   type Account,
   clientName,

@@ -1,6 +1,6 @@
 /** Own stories for the embedding tests, made from released runs. */
 import { deflateRawSync } from "node:zlib";
-import type { Annotation } from "../../../engine/api/narration.ts";
+import type { Annotation } from "../../../engine/api/annotate.ts";
 import { RELEASED_RUNS } from "../../stored/corpus.ts";
 import { unpack } from "../../stored/page-facts.mjs";
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
-import type { Annotation } from "../../../engine/api/narration.ts";
+import type { Annotation } from "../../../engine/api/annotate.ts";
 import { linkNamed } from "../../stored/corpus.ts";
 import { unpack } from "../../stored/page-facts.mjs";
 

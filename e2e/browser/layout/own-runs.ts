@@ -1,6 +1,6 @@
 /** Runs that no script describes, with the extremes that a story's stage and its exported images have to cope with. */
 import { decodeLink, encodeLink } from "../../../app/shared/link/link.ts";
-import type { Annotation } from "../../../engine/api/narration.ts";
+import type { Annotation } from "../../../engine/api/annotate.ts";
 import { present } from "../../../engine/base/assert.ts";
 import { inMicros, SECOND } from "../../../engine/base/units.ts";
 import type { RunSpec } from "../../../engine/run/config.ts";

@@ -8,7 +8,7 @@ import { computeInPage } from "../../../app/playback/testing.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import { highlightBox } from "../../../app/views/picture/replayed-scene.ts";
 import { replayedScene } from "../../../app/views/picture/by-system.ts";
-import { highlightsOf } from "../../../engine/api/narration.ts";
+import { highlightsOf } from "../../../engine/api/annotate.ts";
 import { SLIDERS } from "../../../engine/story/sliders/index.ts";
 import { storyOfSlider } from "../../../engine/story/sliders/stories.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";

@@ -8,7 +8,7 @@ import { computeInPage } from "../../../app/playback/testing.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import type { TextMark } from "../../../app/views/picture/marks/marks.ts";
 import { replayedScene } from "../../../app/views/picture/by-system.ts";
-import { labelledParts } from "../../../engine/api/narration.ts";
+import { labelledParts } from "../../../engine/api/annotate.ts";
 import { SECOND } from "../../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";

@@ -3,7 +3,7 @@ import { use, useState } from "react";
 import { useStore } from "zustand";
 import { offerOf } from "../../../../engine/api/challenge.ts";
 import { SECOND } from "../../../../engine/index.ts";
-import { narrate } from "../../../../engine/api/narration.ts";
+import { narrate } from "../../../../engine/api/narrator.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { isOver } from "../../../playback/replay/state.ts";
 import { useReplayState } from "../../../playback/replay/use.ts";

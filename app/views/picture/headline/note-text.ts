@@ -1,6 +1,6 @@
 /** Words a note in the page's language: with the narrator, or from the dictionary if it is a detail of a protocol. */
 import { type Account, type Note, nameIn } from "../../../../engine/index.ts";
-import { narrate } from "../../../../engine/api/narration.ts";
+import { narrate } from "../../../../engine/api/narrator.ts";
 import type { Language, UntypedParams } from "../../../i18n/language.ts";
 import { localize } from "../../../i18n/messages.ts";
 

@@ -1,6 +1,6 @@
 /** The headline's rules for a store without lock clients. `store-headline.ts` gives their order. */
 import { type EtcdView, inputOf, isDown, isTerminal, type Micros, SECOND } from "../../../../engine/index.ts";
-import { isAboutStore } from "../../../../engine/api/narration.ts";
+import { isAboutStore } from "../../../../engine/api/narrator.ts";
 import { accountFor, confOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { RESULT_SHOWN } from "./election-news.ts";

@@ -1,6 +1,6 @@
 /** The headline of the steps that are shown in a run without lock clients. */
 import { etcdClientName, type RequestView } from "../../../../engine/index.ts";
-import { isAboutStore } from "../../../../engine/api/narration.ts";
+import { isAboutStore } from "../../../../engine/api/narrator.ts";
 import { shorten } from "../../../shared/shorten.ts";
 import { type Chain, currentStep, isApplied } from "../model/chain.ts";
 import { queueNews } from "../systems/etcd/queues.ts";

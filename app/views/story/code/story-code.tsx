@@ -1,6 +1,6 @@
 /** The lines of a user's program around the acting client's line. Their height never changes during playback. */
 import { memo, type ReactNode, useMemo } from "react";
-import { type CodePosition, codePositionAt } from "../../../../engine/api/narration.ts";
+import { type CodePosition, codePositionAt } from "../../../../engine/api/annotate.ts";
 import { lineEn, lineZh } from "../../../i18n/lines.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { useMessages } from "../../../i18n/store.ts";

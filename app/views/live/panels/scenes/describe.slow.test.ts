@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Command, DEFAULT_CONFIG, type ProcessId, type RunSpec } from "../../../../../engine/index.ts";
-import { narrate } from "../../../../../engine/api/narration.ts";
+import { narrate } from "../../../../../engine/api/narrator.ts";
 import { holdsAt, type Plot } from "../../../../../engine/api/replay.ts";
 import { RunExecution } from "../../../../../engine/run/execution.ts";
 import { ALL_SYSTEMS } from "../../../../../engine/run/systems.ts";

@@ -1,9 +1,7 @@
-/** Engine entry point for wording a run's events, and for turning a recorded run into a story. It includes no simulator code. */
+/** Engine entry point for turning a recorded run into a story. It includes no simulator code. */
 export * from "../story/annotation.ts";
 export { fromFirstFault } from "../story/first-fault.ts";
 export * from "../story/labels.ts";
 export { type NotableEvent, notableEvents, RANKS } from "../story/notable.ts";
 export { ownStory } from "../story/own-story.ts";
 export { type CodePosition, codePositionAt } from "../story/code-position.ts";
-export { narrate } from "../story/narrator/narrate.ts";
-export { isAboutStore } from "../story/narrator/store.ts";
