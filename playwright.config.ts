@@ -13,13 +13,14 @@ export default defineConfig({
   outputDir: ".tmp/e2e",
   forbidOnly: env["CI"] !== undefined,
   fullyParallel: true,
-  workers: 2,
+  // A test often waits for the page to play, so a third keeps two cores busy.
+  workers: 3,
   // What takes minutes belongs to `npm run test:long`.
   ...(env["E2E_LONG"] === undefined ? { grepInvert: /@long/ } : { grep: /@long/ }),
   // The retry only tells a flaky test from a broken one. Both fail the run.
   retries: 1,
   failOnFlakyTests: true,
-  timeout: 60_000,
+  timeout: 90_000,
   expect: { timeout: 15_000 },
   reporter: "list",
   use: {

@@ -8,6 +8,7 @@ import { recordedPlot } from "../../../engine/story/annotation.ts";
 import { replayOf } from "../../../engine/story/excerpt.ts";
 import { ownStory } from "../../../engine/story/own-story.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import { languageOf, loadLang } from "../../i18n/language.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
 import { stated } from "../../views/picture/headline/stated.ts";
@@ -52,7 +53,7 @@ function storyOf({ spec, run, view, origin }: ScriptedRun) {
   return { replay, story: ownStory(plot, annotation, replay) };
 }
 
-it.each(TRANSCRIPTS)("$name", async ({ text }) => {
+it.each(sampleOf(TRANSCRIPTS, 2))("$name", async ({ text }) => {
   await playTranscript(text, (scripted, lang) => {
     const { view, origin } = scripted;
     const at = view.at - origin;

@@ -51,21 +51,25 @@ test("a database of the chosen release and quota is filled, compacted, defragmen
   await type(page, "put a 1; endpoint status", /status\s*OK[^]*3\.4\.23/);
 });
 
-test("a lost majority is restored from a snapshot and grows again, and a link shows the same", async ({ page }) => {
-  await openEtcd(page);
-  await type(page, "put a kept", /OK/);
-  for (const id of ["n2", "n3"]) await member(page, id).click();
-  for (const step of ["Save a snapshot of n1", "Restore n1.db", "Start from restored-1.etcd", "Add and start n2"])
-    await press(page, step);
-  await expect(members(page)).toHaveCount(2);
-  await type(page, "get a --endpoints=n2:2379", /2379\s*a\s*kept/);
-  const link = await shareLink(page);
-  await page.goto("about:blank");
-  await page.goto(link);
-  await expect(page.getByRole("log")).toContainText(/2379\s*a\s*kept/);
-  await expect(page.getByRole("button", { name: "Play", exact: true }).last()).toBeVisible();
-  await expectLoadedHash(page, hashIn(link));
-});
+test(
+  "a lost majority is restored from a snapshot and grows again, and a link shows the same",
+  variantOf("a wiped member of etcd"),
+  async ({ page }) => {
+    await openEtcd(page);
+    await type(page, "put a kept", /OK/);
+    for (const id of ["n2", "n3"]) await member(page, id).click();
+    for (const step of ["Save a snapshot of n1", "Restore n1.db", "Start from restored-1.etcd", "Add and start n2"])
+      await press(page, step);
+    await expect(members(page)).toHaveCount(2);
+    await type(page, "get a --endpoints=n2:2379", /2379\s*a\s*kept/);
+    const link = await shareLink(page);
+    await page.goto("about:blank");
+    await page.goto(link);
+    await expect(page.getByRole("log")).toContainText(/2379\s*a\s*kept/);
+    await expect(page.getByRole("button", { name: "Play", exact: true }).last()).toBeVisible();
+    await expectLoadedHash(page, hashIn(link));
+  },
+);
 
 for (const [subject, open] of [
   ["Raft", openCluster],

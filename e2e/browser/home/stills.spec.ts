@@ -244,16 +244,20 @@ for (const [problem, answer] of [
     await expect(page.getByRole("heading", { name: /leads|is elected/ })).toBeVisible();
   });
 
-test("a still that arrives after the live page is not shown", async ({ page }) => {
-  const arrive = await hold(page, /\/stills\//);
-  await page.goto("/", { waitUntil: "commit" });
-  await member(page, "n1").click();
-  const response = page.waitForResponse(/\/stills\//);
-  arrive();
-  await response;
-  await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
-  await expect(still(page)).toHaveCount(0);
-});
+test(
+  "a still that arrives after the live page is not shown",
+  variantOf("if the still is damaged"),
+  async ({ page }) => {
+    const arrive = await hold(page, /\/stills\//);
+    await page.goto("/", { waitUntil: "commit" });
+    await member(page, "n1").click();
+    const response = page.waitForResponse(/\/stills\//);
+    arrive();
+    await response;
+    await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
+    await expect(still(page)).toHaveCount(0);
+  },
+);
 
 test("only a page that starts at its opening requests a still", async ({ page }) => {
   const requestsStill = async (url: string): Promise<boolean> => {

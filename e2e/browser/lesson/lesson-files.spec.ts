@@ -22,7 +22,7 @@ const STAGES = [
 
 for (const path of [...STAGES.map((id) => `story/${id}/index.html`), "story/whole-stack/zh.html"])
   test(`${path} moves with only the files that it names, which its budget counts`, {
-    tag: /tour|first-election|watch/.test(path) ? [] : "@long",
+    tag: /tour|first-election/.test(path) ? [] : "@long",
   }, async ({ page }) => {
     const counted = lessonFiles(SITE, path);
     await page.route(

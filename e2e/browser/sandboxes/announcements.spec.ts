@@ -4,6 +4,7 @@ import { FAST } from "../clock.ts";
 import { leader, member } from "../cluster.ts";
 import { button, expect, test } from "../harness.ts";
 import { linkAfter } from "../../fixtures/states.ts";
+import { variantOf } from "../tiers.ts";
 
 /** @returns a function that gives the announcements so far */
 async function listen(page: Page): Promise<() => Promise<string[]>> {
@@ -51,7 +52,7 @@ test.describe(() => {
     ]);
   });
 
-  test("the home page repeats no sentence after a crash", async ({ page }) => {
+  test("the home page repeats no sentence after a crash", variantOf("Raft announces the crash"), async ({ page }) => {
     await page.goto("/");
     const heard = await listen(page);
     await leader(page).click();

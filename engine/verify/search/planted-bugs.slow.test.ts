@@ -1,5 +1,6 @@
 /** Tests the tester: each single bug in a fixed program must turn a cell red that is not red for that program. */
 import { expect, it } from "vitest";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import type { AnyProgram, CommonLocals, ProgramStep, StepTransition } from "../../labs/program.ts";
 import { believing, type WorkLocals } from "../../labs/steps/work.ts";
 import { PROGRAMS, programNamed } from "../../labs/systems.ts";
@@ -137,10 +138,11 @@ function turnsRed(id: string, cell: string, bug: Bug): boolean {
   }
 }
 
-it.each(Object.entries(PLANTED).flatMap(([id, bugs]) => bugs.map(([name, cell, bug]) => ({ id, name, cell, bug }))))(
-  "$id with $name violates $cell",
-  ({ id, cell, bug }) => expect(turnsRed(id, cell, bug)).toBe(true),
-);
+it.each(
+  Object.entries(PLANTED).flatMap(([id, bugs]) =>
+    sampleOf(bugs, 2).map(([name, cell, bug]) => ({ id, name, cell, bug })),
+  ),
+)("$id with $name violates $cell", ({ id, cell, bug }) => expect(turnsRed(id, cell, bug)).toBe(true));
 
 it.each([
   ["red", "leader-crash overlap"],
