@@ -1,4 +1,4 @@
-/** Tests the lock stories after user actions. `scripts.test.ts` tests their unmodified runs. */
+/** Tests the lock stories after user actions. `scripts.slow.test.ts` tests their unmodified runs. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../base/units.ts";
 import { A, B, C, N1, N2 } from "../../../labs/cases/parts.ts";

@@ -1,5 +1,5 @@
 /**
- * The table with which `same-fault` ends. A page has only the run that is playing, so `same-fault-table.test.ts` records
+ * The table with which `same-fault` ends. A page has only the run that is playing, so `same-fault-table.slow.test.ts` records
  * the other runs' answers in `same-fault-outcomes.json`, and fails if that file is out of date.
  */
 import { A, B, N1 } from "../../../labs/cases/parts.ts";
