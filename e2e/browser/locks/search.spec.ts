@@ -151,34 +151,30 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await expect(page.getByRole("heading", { name: "Lock queue" })).toBeVisible();
 });
 
-test(
-  "a lock without tokens is offered a program with them, a comparison, and its lines",
-  variantOf("a card leads to a story"),
-  async ({ page }) => {
-    test.slow();
-    await openSearch(page, "SET NX PX");
-    await finished(page);
-    await page.getByRole("button", { name: /^Client pause, Counter stays right: Violated/ }).click();
-    await expect(button(page, /That program issues a fencing token\. That removes this failure\./)).toBeVisible();
+test("a lock without tokens is offered a program with them, a comparison, and its lines", async ({ page }) => {
+  test.slow();
+  await openSearch(page, "SET NX PX");
+  await finished(page);
+  await page.getByRole("button", { name: /^Client pause, Counter stays right: Violated/ }).click();
+  await expect(button(page, /That program issues a fencing token\. That removes this failure\./)).toBeVisible();
 
-    await page.getByRole("combobox", { name: "Compare with" }).selectOption("redis-token-counted");
-    await expect(page.getByText(/^The cards differ in \d+ cells/)).toBeVisible({ timeout: 0 });
-    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await page.getByRole("combobox", { name: "Compare with" }).selectOption("redis-token-counted");
+  await expect(page.getByText(/^The cards differ in \d+ cells/)).toBeVisible({ timeout: 0 });
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 
-    await button(page, "By line").click();
-    await expect(page.getByRole("row", { name: /WAIT.*switched off by the settings/ })).toBeVisible();
-    await page
-      .getByRole("button", { name: /^Client pause, line \d+: Violated/ })
-      .last()
-      .press("ArrowRight");
-    await expect(
-      page.getByRole("button", { name: /^Client crash, line \d+: Held/ }).and(page.locator(":focus")),
-    ).toBeVisible();
-    await page.keyboard.press("Enter");
-    await button(page, "Step through it").click();
-    await expect(page.getByRole("heading", { name: /has crashed, but still holds the lock/ })).toBeVisible();
-  },
-);
+  await button(page, "By line").click();
+  await expect(page.getByRole("row", { name: /WAIT.*switched off by the settings/ })).toBeVisible();
+  await page
+    .getByRole("button", { name: /^Client pause, line \d+: Violated/ })
+    .last()
+    .press("ArrowRight");
+  await expect(
+    page.getByRole("button", { name: /^Client crash, line \d+: Held/ }).and(page.locator(":focus")),
+  ).toBeVisible();
+  await page.keyboard.press("Enter");
+  await button(page, "Step through it").click();
+  await expect(page.getByRole("heading", { name: /has crashed, but still holds the lock/ })).toBeVisible();
+});
 
 test("a wider search adds pairs of faults", async ({ page }) => {
   test.slow();
