@@ -13,14 +13,13 @@ export default defineConfig({
   outputDir: ".tmp/e2e",
   forbidOnly: env["CI"] !== undefined,
   fullyParallel: true,
-  // A test often waits for the page to play, so a third keeps two cores busy.
-  workers: 3,
+  workers: 2,
   // What takes minutes belongs to `npm run test:long`.
   ...(env["E2E_LONG"] === undefined ? { grepInvert: /@long/ } : { grep: /@long/ }),
   // The retry only tells a flaky test from a broken one. Both fail the run.
   retries: 1,
   failOnFlakyTests: true,
-  timeout: 90_000,
+  timeout: 60_000,
   expect: { timeout: 15_000 },
   reporter: "list",
   use: {

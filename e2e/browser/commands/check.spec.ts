@@ -60,6 +60,7 @@ test("CI passes a sound lock, and reports an allowed mistake at its line", ({ in
     status: 0,
     stdout: expect.stringMatching(/^(?!.*Sentinel).*no mistake found, 3 limits/s),
   });
+  expect(run("textbook.js", "--fail-on", "violations").status).toBe(1);
   const { status, stdout } = run("blind-delete-try-once.js", "--json", "--allow", "deletes-other");
   const worded = { message: expect.any(String), remedy: expect.any(String) };
   const { mistakes, limits } = JSON.parse(stdout) as Report;

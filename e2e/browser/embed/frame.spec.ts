@@ -153,6 +153,15 @@ test("an element blames the headers if its frame is published, but refused", asy
   await expect(page.getByRole("alert")).toContainText("send no X-Frame-Options");
 });
 
+test("the element's events bubble to the document", async ({ page, hosts }) => {
+  await page.goto(hosts.page(`<script src="${hosts.site}lockstep.js"></script><lockstep-story story="figure-8">`));
+  await page.locator("lockstep-story").evaluate(async (story: StoryElement) => {
+    document.addEventListener("lockstep-step", ({ detail }) => void (document.title = `scene ${detail.n}`));
+    await story.next();
+  });
+  await expect(page).toHaveTitle(/^scene \d$/);
+});
+
 test("a frame that is ready after 60 s replaces the element's error", async ({ page, hosts }) => {
   await page.addInitScript(holdTimer, 60_000);
   const script = new Promise<Route>((resolve) => void page.route(/player\/main\./, resolve));

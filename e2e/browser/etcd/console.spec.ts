@@ -18,6 +18,18 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
+test("the arrow keys recall earlier lines", async ({ page }) => {
+  const { line, output } = await openConsole(page);
+  await line.fill("put greeting hello");
+  await line.press("Enter");
+  await expect(output).toContainText("OK");
+  await line.fill("get gr");
+  await line.press("ArrowUp");
+  await expect(line).toHaveValue("put greeting hello");
+  await line.press("ArrowDown");
+  await expect(line).toHaveValue("get gr");
+});
+
 test("a pasted transcript runs without its prompts, and thousands of lines are queued and can be stopped", async ({
   page,
 }) => {

@@ -52,6 +52,13 @@ test("a GIF shows its progress while it is made, and can be stopped", async ({ p
   expect(downloads).toEqual([expect.stringMatching(/\.svg$/)]);
 });
 
+test("an image has the page's theme", async ({ page }) => {
+  await page.goto("/?story=figure-8&autoplay=0&theme=dark");
+  await page.getByRole("button", { name: "Share" }).click();
+  const background = /fill="(#\w{6})"/.exec(String(await saved(page, "Image of this moment", "SVG")))?.[1];
+  expect(background).toMatch(/^#(?:[0-7]\w){3}$/);
+});
+
 test("a story is exported as images, a video and a run file that opens as the same run", async ({ page, context }) => {
   await page.goto("/?story=figure-8&autoplay=0");
   await page.getByRole("slider").press("End");

@@ -45,7 +45,9 @@ test("make C get the lock before A by stepping", async ({ page }) => {
   await expect(stepButton(page, "A")).toContainText("finish line 12");
 });
 
-test("a breakpoint stops at the deciding comparison, and Step back goes back by line", async ({ page }) => {
+test("a breakpoint stops at the deciding comparison, in its language only, and Step back goes back by line", async ({
+  page,
+}) => {
   await restart(page);
   await panel(page).getByRole("button", { name: "Break at line 8" }).click();
   await page.getByRole("button", { name: "Play", exact: true }).press("Enter");
@@ -59,6 +61,9 @@ test("a breakpoint stops at the deciding comparison, and Step back goes back by 
   }
   await panel(page).getByRole("combobox", { name: "Language" }).selectOption("go");
   await expect(currentLine(page)).toBeInViewport();
+  // The breakpoint belongs to the pseudo-code, so B and C pass it.
+  await page.getByRole("button", { name: "Play", exact: true }).press("Enter");
+  await expect(page.getByRole("button", { name: "C: waits for B" })).toBeVisible();
 });
 
 test("the playback controls step by line, including comparisons", async ({ page }) => {

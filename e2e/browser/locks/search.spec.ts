@@ -47,6 +47,8 @@ test("a card leads to a story, the debugger and a fix, and is the same for whoev
   ).toBeVisible();
   await button(page, "Step through it").click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
+  // It stands at the fault, before the second client has the lock.
+  await expect(page.getByText("A holds the lock.", { exact: true }).first()).toBeVisible();
   await button(page, "Play").click();
   await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
 

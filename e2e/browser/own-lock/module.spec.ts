@@ -1,13 +1,14 @@
 /** The guide's module, which runs through a drafted driver. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
+import { download } from "../annotate/editor.ts";
 import { shareLink } from "../cluster.ts";
 import { press } from "../harness.ts";
-import { expect, test } from "../installed.ts";
+import { expect, scratchFolder, test } from "../installed.ts";
 import { editor, MODULE, openEditor, SEARCH, status } from "./editor.ts";
 
-test("a draft follows its module, an edited driver stays, and a link carries both", async ({ page }) => {
+test("a draft follows its module, an edited driver stays, and a file and a link carry both", async ({ page }) => {
   test.slow();
   const driver = page.getByLabel("Driver. F9");
   const guesses = page.getByRole("list", { name: /guesses/ });
@@ -18,6 +19,8 @@ test("a draft follows its module, an edited driver stays, and a link carries bot
   await page.keyboard.press("Shift+End");
   await page.keyboard.insertText('const cache = require("./redis");');
   await expect(driver).toContainText("./redis", SEARCH);
+  const saved = readFileSync(await download(page, /^Save$/, scratchFolder()), "utf8");
+  expect(saved).toMatch(/const cache = require[^]*subject\.acquireLock/);
 
   await expect(editor(page)).toBeVisible();
   await expect(driver).toBeVisible();
