@@ -165,12 +165,21 @@ test("the runs of two closed tabs are offered in a new one, which opens as usual
     await expect(member(tab, id)).toHaveAccessibleName(/crashed/);
     await tab.close();
   }
-  await page.goto("/?sandbox=raft");
+  // The page's own run starts only after the click, and must not be saved in the place of the continued one.
+  const { promise: clicked, resolve } = Promise.withResolvers<void>();
+  await page.route(/worker-program/, async (route) => {
+    await clicked;
+    await route.continue();
+  });
+  await page.goto("/?sandbox=raft", { waitUntil: "commit" });
   await expect(member(page, "n2")).not.toHaveAccessibleName(/crashed/);
   await button(page, "Continue it").click();
+  resolve();
   await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
   await chooseInMenu(page, "Earlier runs");
-  await page.getByRole("button", { name: /^Continue: Raft/ }).click();
+  const earlier = page.getByRole("button", { name: /^Continue: Raft/ });
+  await expect(earlier).toHaveAccessibleName(/1 action/);
+  await earlier.click();
   await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
   await page.goBack();
   await expect(member(page, "n2")).toHaveAccessibleName(/crashed/);
