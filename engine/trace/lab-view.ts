@@ -234,9 +234,10 @@ export interface ResourceView {
   readonly refused: number;
 }
 
-/** @param isOwn the clients run a user's program. Its counter is always fenced, but checks nothing until it gets a token. */
-export function checksTokens({ fenced, greatest }: ResourceView, isOwn: boolean): boolean {
-  return fenced && (!isOwn || greatest !== null);
+/** A fenced resource serves every request without a token, so it checks nothing until some client has one. */
+export function checksTokens({ resource, believed }: Pick<LabView, "resource" | "believed">): boolean {
+  if (resource?.fenced !== true) return false;
+  return resource.greatest !== null || believed.some(({ token }) => token !== null);
 }
 
 /** A server that runs neither Raft nor Zab, such as Redis. */

@@ -1,6 +1,7 @@
 /** Under seeded random faults, all that Redis's picture shows must be true of its servers. */
 import { beforeAll, expect, it } from "vitest";
 import { loadLang } from "../../../app/i18n/language.ts";
+import { accountFor } from "../../../app/shared/view/facts.ts";
 import { linksOf } from "../../../app/views/stage/faults.ts";
 import { rngFor } from "../../../engine/base/rng.ts";
 import { MS, type ProcessId, SECOND } from "../../../engine/index.ts";
@@ -32,7 +33,7 @@ beforeAll(() => loadLang("en"));
 async function started({ program, servers, durable, replicas = 0, limit, after = 0 }: (typeof LABS)[number], seed = 1) {
   const usual = withProgram(QUEUE.config.lab!, declarationOf(program)!);
   const params = { ...usual.params, replicas, limit: limit ?? null };
-  const lab = { ...usual, params, servers, setup: { durable: durable ?? false } };
+  const lab = { ...usual, params, servers, fenced: servers % 2 === 0, setup: { durable: durable ?? false } };
   const watched = new Watched(REDIS, { seed, config: labRunConfig(lab) });
   await watched.skip(lab.warmUp + after);
   return watched;
@@ -59,6 +60,26 @@ it("the contract catches every wrong name in the steps of a handover with WAIT, 
   });
   expect(missed, missed.join()).toEqual([]);
   expect(planted).toBeGreaterThan(12);
+});
+
+it("a key that has expired is called so until Redis deletes it", async () => {
+  const watched = await started(LABS[0]!);
+  await watched.watch(SECOND);
+  watched.command({ type: "pause", process: watched.view.lab!.queue[0]!.client! });
+  await watched.watch(9 * SECOND);
+  expect([...watched.lies]).toEqual([]);
+  expect([...watched.said]).toEqual(expect.arrayContaining(["n1: A expired key", "n2: A expired key"]));
+});
+
+it("a former primary has no crown, and the last note on it is that it has become a replica", async () => {
+  const watched = await started(LABS[0]!);
+  watched.command({ type: "crash", process: N1 });
+  await watched.watch(2 * SECOND);
+  watched.command({ type: "restart", process: N1 });
+  await watched.watch(3 * SECOND);
+  expect([...watched.lies]).toEqual([]);
+  const notes = accountFor(watched.view).events.filter(({ process }) => process === N1);
+  expect(notes.map(({ what }) => what).slice(-2)).toEqual(["became-primary", "became-replica"]);
 });
 
 async function lostLock(distort = (shown: Shown) => shown) {

@@ -99,6 +99,10 @@ export class LockEvents {
     this.#add("became-primary", { process, at, event }, deciding === process ? {} : { replacedBy: deciding });
   }
 
+  onDemotion(process: ProcessId, at: Micros, event: number): void {
+    this.#add("became-replica", { process, at, event });
+  }
+
   onClientEvent({ process, at, id, event }: TraceEvent, { standing }: LabClientView, holder: Hold | null): void {
     const when = { process, at, event: id };
     if (event.type === "lock-believes" && !event.holds) this.#add("lock-let-go", when);

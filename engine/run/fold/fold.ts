@@ -114,7 +114,13 @@ export class Fold {
     this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster, isComplete);
     this.#notes = new Notes(state.notes, (note) => this.#sceneDetector.onNote(note));
     this.#spans = new Spans(state.spans, isComplete ? Number.POSITIVE_INFINITY : SPANS_KEPT);
-    this.#statuses = new Statuses(state.status, this.#spans, parts.clients.concat(parts.spareClients ?? []), cluster);
+    this.#statuses = new Statuses(
+      state.status,
+      this.#spans,
+      parts.clients.concat(parts.spareClients ?? []),
+      cluster,
+      () => this.#main?.[1].decidingServer?.(),
+    );
     this.#candidacies = new Candidacies(state.candidacies, state.conditions.timing);
     this.#logs = new Logs(state.logs);
     this.#clients = new Clients(this.#notes, state.clients, isComplete);

@@ -26,8 +26,18 @@ export class Statuses {
   readonly #spans: Spans;
   readonly #clients: readonly ProcessId[];
   readonly #cluster: () => ClusterView;
+  readonly #deciding: () => ProcessId | undefined;
+  #lastDeciding: ProcessId | undefined;
 
-  constructor(view: ClusterStatus, spans: Spans, clients: readonly ProcessId[], cluster: () => ClusterView) {
+  /** @param deciding the primary whose data counts, if several servers act as one */
+  constructor(
+    view: ClusterStatus,
+    spans: Spans,
+    clients: readonly ProcessId[],
+    cluster: () => ClusterView,
+    deciding: () => ProcessId | undefined,
+  ) {
+    this.#deciding = deciding;
     this.view = view;
     this.#spans = spans;
     this.#clients = clients;
@@ -49,7 +59,7 @@ export class Statuses {
     if (event.type === "cut" || event.type === "mended")
       for (const { from, to } of event.links)
         this.#spans.set(from, to, event.type === "cut" ? { kind: "cut", other: to } : null, at, id);
-    else if (!this.isStale && !CHANGES.has(event.type)) return;
+    else if (!this.isStale && !CHANGES.has(event.type) && this.#deciding() === this.#lastDeciding) return;
     this.isStale = false;
     this.#update(traced);
   }
@@ -66,9 +76,11 @@ export class Statuses {
       const kind = isIsolated(id, servers, cuts) ? "isolated" : isApart && "partitioned";
       this.#spans.set(id, "reach", kind ? { kind } : null, at, event);
     }
-    const [primary] = members
+    this.#lastDeciding = this.#deciding();
+    const primaries = members
       .flatMap(({ id, liveness }) => (liveness === "running" && this.#spans.openIn(id, "primary")) || [])
       .sort((a, b) => b.id - a.id);
+    const primary = primaries.find(({ process }) => process === this.#lastDeciding) ?? primaries[0];
     const next = { leader: elected ?? primary?.process ?? null, hasQuorum: hasQuorum(cluster) };
     if (next.leader !== this.view.leader) this.view = { ...next, since: at };
     else if (next.hasQuorum !== this.view.hasQuorum) this.view = { ...this.view, ...next };

@@ -118,6 +118,13 @@ export const RAFT = {
       related: ["redis-lock"],
     };
   },
+  "became-replica": ({ name, who }) => ({
+    title: [`${name} becomes a replica.`, `${name} 成为副本。`],
+    text: ["It no longer takes writes.", "它不再接受写入。"],
+    claims: [{ is: "not", fact: { is: "primary", who } }],
+    rank: "change",
+    related: ["redis-lock"],
+  }),
   "stepped-down": (event) =>
     event.figures["rule"] !== "quorum-inactive"
       ? null

@@ -34,6 +34,7 @@ export class ProgramsRecorder {
   readonly #startsAt: Micros;
   readonly #programs = new Map<ProcessId, ProgramTracks>();
   readonly #fenced: TrackWriter<boolean> = [];
+  readonly #greatestToken: TrackWriter<string | null> = [];
   readonly #hosts: TrackWriter<readonly HostSample[]> = [];
   readonly #row: TrackWriter<VersionedRow | null> = [];
   readonly #queueChanges: QueueChange[] = [];
@@ -53,8 +54,8 @@ export class ProgramsRecorder {
   sample(frame: ViewSample, logs: State["logs"]): void {
     const lab = frame.parts?.lab?.fields as LabView | undefined;
     this.#now = frame.at - this.#startsAt;
-    const isFenced = lab?.resource ? checksTokens(lab.resource, lab.clients.some(runsOwnProgram)) : false;
-    appendIfChanged(this.#fenced, this.#now, isFenced);
+    appendIfChanged(this.#fenced, this.#now, lab !== undefined && checksTokens(lab));
+    appendIfChanged(this.#greatestToken, this.#now, lab?.resource?.greatest ?? null);
     if (lab === undefined) return;
     if (lab !== this.#lab) this.#recordLab(lab, frame, logs);
     if (isCrowded(lab)) return;
@@ -71,11 +72,12 @@ export class ProgramsRecorder {
     this.#seen = seen;
   }
 
-  replay(): Pick<Replay, "programs" | "fenced" | "queueChanges" | "lab"> {
+  replay(): Pick<Replay, "programs" | "fenced" | "greatestToken" | "queueChanges" | "lab"> {
     const lock = this.#lab?.lab as LabSystem | undefined;
     return {
       programs: Array.from(this.#programs.values(), (tracks) => ({ ...tracks, wire: [...tracks.wire.values()] })),
       fenced: this.#fenced,
+      greatestToken: this.#greatestToken,
       queueChanges: this.#queueChanges,
       ...(lock !== undefined && {
         lab: {

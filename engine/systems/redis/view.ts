@@ -20,6 +20,8 @@ export interface RedisWrite {
   /** The value that it wrote or deleted, and the client that had set that value. */
   readonly value: string;
   readonly owner: ProcessId | null;
+  /** When the key expires, in milliseconds on its server's wall clock. Null if it has no TTL. */
+  readonly expireAt: number | null;
   /** When that client sent the command that set the value. It tells which of the client's attempts the key belongs to. */
   readonly askedAt: Micros;
 }

@@ -103,7 +103,7 @@ function Layers({ lab, account, config, offers, arrangement }: LayersProps) {
       <Wires wires={wires} columns={columns} />
       {isStacked ? null : clientList}
       {resource && <Wires wires={writers} columns={columns} />}
-      {resource && <Resource resource={resource} isOwn={config.source !== undefined} />}
+      {resource && <Resource {...{ lab, resource }} isOwn={config.source !== undefined} />}
       {config.source ? null : <NextStep {...{ lab, config, resource }} {...offers} />}
     </>
   );

@@ -7,8 +7,8 @@ import type { Note } from "./lesson/notes.ts";
 import type { KeyContent } from "../model/content.ts";
 import { PICTURE_MESSAGES } from "../scene/messages.ts";
 import type { SceneContent } from "../scene-content.ts";
-import { redisOf } from "../systems/redis/facts.ts";
-import { clockText, deadlineIn } from "../systems/redis/store.ts";
+import { deadlineIn, redisOf } from "../systems/redis/facts.ts";
+import { clockText } from "../systems/redis/store.ts";
 
 type Played = Pick<Lesson, "replay" | "at">;
 

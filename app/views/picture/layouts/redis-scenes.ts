@@ -8,9 +8,10 @@ import type { Counts } from "../scene/layout.ts";
 import type { Mark } from "../marks/marks.ts";
 import type { Additions, SceneContent } from "../scene-content.ts";
 import type { ReplayMoment, SceneMaker } from "../replayed-scene.ts";
+import { deadlineIn } from "../systems/redis/facts.ts";
 import { redisDetails } from "./redis-details.ts";
 import { redisStack } from "../systems/redis/stack.ts";
-import { clockText, deadlineIn } from "../systems/redis/store.ts";
+import { clockText } from "../systems/redis/store.ts";
 
 /** In a narrower picture, a command's value needs a row of its own. */
 const TWO_ROWS_FROM = 1_200;

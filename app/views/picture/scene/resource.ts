@@ -29,7 +29,8 @@ export interface ResourceContent {
 
 export function resourceContent(resource: ResourceView, lang: Lang, label?: string): ResourceContent {
   const messages = PICTURE_MESSAGES[lang];
-  const { counter, lostUpdates, refused, writer } = resource;
+  const { counter, lostUpdates, refused, writer, fenced, greatest } = resource;
+  const lacksTokens = fenced && writer !== null && greatest === null;
   // A counter loses updates, and a file takes stale writes.
   const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(lostUpdates);
   const usual = counter ? messages.counter(counter.value) : messages.file;
@@ -38,6 +39,6 @@ export function resourceContent(resource: ResourceView, lang: Lang, label?: stri
     news: lostUpdates > 0 ? damage : refused > 0 ? messages.refused(refused) : null,
     isDamaged: lostUpdates > 0,
     writer: writer && !counter ? messages.lastWriter(clientName(writer)) : [],
-    fencing: messages.fencing[fencingOf(resource)],
+    fencing: messages.fencing[lacksTokens ? "noTokens" : fencingOf(resource)],
   };
 }

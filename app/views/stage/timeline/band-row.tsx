@@ -18,7 +18,8 @@ const KINDS: Readonly<Record<Band["look"], BandKind>> = {
   rival: "stale-holder",
 };
 
-const hueOf = (look: Band["look"]): CSSProperties => ({ "--hue": `var(--${BAND_LOOKS[KINDS[look]].edge})` });
+const colourOf = (look: Band["look"]): string => `var(--${BAND_LOOKS[KINDS[look]].edge})`;
+const hueOf = (look: Band["look"]): CSSProperties => ({ "--hue": colourOf(look) });
 
 interface Props {
   readonly bands: readonly Band[];
@@ -35,8 +36,9 @@ export function BandRow({ bands, axis, nameOf }: Props) {
     const outline = `M${Math.round(x)} 0h${Math.round(width - 1)}v99H${Math.round(x)}z`;
     slivers.set(band.look, (slivers.get(band.look) ?? new Set<string>()).add(outline));
   }
+  const usual = bands.some(({ look }) => look === "holds") ? "holds" : "leads";
   return (
-    <div className={css["row"]} aria-hidden>
+    <div className={css["row"]} style={{ "--row-hue": colourOf(usual) }} aria-hidden>
       {placed
         .filter(({ width }) => width >= SLIVER_BELOW)
         .map(({ band: { from, look, wordings }, x, width }) => (

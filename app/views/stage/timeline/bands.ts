@@ -63,6 +63,8 @@ function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { ac
   switch (kind) {
     case "primary":
       return messages.primary(name);
+    case "stale-leader":
+      return messages.staleLeader(name);
     case "leader":
     case "candidate":
       return account.isEnsemble ? messages.ensemble[kind](name) : messages[kind](name, term);

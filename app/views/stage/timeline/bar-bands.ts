@@ -1,5 +1,5 @@
 /** The two bands of the bar under a stage: who holds the lock or how many leases there are, and who leads. */
-import { type Account, clientName, type Micros, type SpanKind } from "../../../../engine/index.ts";
+import { type Account, covers, type Micros, nameIn, type SpanKind } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 
@@ -7,67 +7,113 @@ const MESSAGES = defineMessages({
   en: {
     holds: (who: string) => `${who} holds`,
     leases: (count: number) => (count === 1 ? "1 lease" : `${count} leases`),
-    leader: (id: string) => `${id} leads`,
+    leads: (id: string) => `${id} leads`,
     primary: (id: string) => `${id} is primary`,
+    primaries: (ids: string) => `${ids} are primaries`,
+    stale: (names: string) => `${names} stale`,
+    comma: ", ",
   },
   zh: {
     holds: (who) => `${who} 持有`,
     leases: (count) => `${count} 个租约`,
-    leader: (id) => `${id} 领导`,
+    leads: (id) => `${id} 领导`,
     primary: (id) => `${id} 是主节点`,
+    primaries: (ids) => `${ids} 都是主节点`,
+    stale: (names) => `${names} 已过期`,
+    comma: "，",
   },
 });
 
 export interface Band {
   readonly from: Micros;
   readonly to: Micros;
-  /** `rival`: a stale belief beside a true one, which splits the band in two. */
+  /** `rival`: a stale belief beside a true one, or two primaries. */
   readonly look: "holds" | "leads" | "asks" | "stale" | "rival";
   readonly wordings: readonly string[];
 }
 
+/** An interval in which a process has the lock or the leadership, or wrongly thinks so. */
+interface Claim {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly name: string;
+  readonly isStale: boolean;
+}
+
+/** An interval in which the same claims stand, each by its name. */
+interface Stretch extends Pick<Claim, "from" | "to"> {
+  readonly real: readonly string[];
+  readonly stale: readonly string[];
+}
+
 /** @param end the time at which open bands end */
-export function bandsOf({ spans, holds, subject }: Account, end: Micros, lang: Lang): readonly [Band[], Band[]] {
-  const messages = MESSAGES[lang];
-  const of = (kind: SpanKind, look: Band["look"]): Band[] =>
-    spans.flatMap(({ kind: own, from, to, process }) =>
-      own === kind
-        ? {
-            from,
-            to: to ?? end,
-            look,
-            wordings: kind === "leader" || kind === "primary" ? [messages[kind](process), process] : [],
-          }
-        : [],
-    );
-  const held = holds.flatMap(({ client, from, to, isLease }): Band | [] => {
-    if (client === null || isLease) return [];
-    const name = clientName(client);
-    // Where no lock is used, several clients may be listed at once.
-    return {
-      from,
-      to: to ?? end,
-      look: "holds",
-      wordings: subject === "lock" ? [messages.holds(name), name] : subject === "lead" ? [name] : [],
-    };
-  });
-  const primaries = of("primary", "leads");
-  const twice = primaries.flatMap((later, i) =>
-    primaries
-      .slice(0, i)
-      .flatMap(({ to }): Band | [] =>
-        later.from < to ? { from: later.from, to: Math.min(to, later.to), look: "stale", wordings: [] } : [],
-      ),
-  );
-  const leads = [...of("leader", "leads"), ...primaries];
-  // A member that is cut off campaigns in vain while another leads.
-  const campaigns = of("candidate", "asks").filter(({ from }) =>
-    leads.every((one) => from < one.from || from >= one.to),
-  );
+export function bandsOf(account: Account, end: Micros, lang: Lang): readonly [Band[], Band[]] {
   return [
-    [...withStale(held, of("stale-holder", "stale")), ...leaseBands(holds, end, lang)],
-    [...campaigns, ...withStale(leads, [...of("stale-leader", "stale"), ...twice])],
+    [...holderBands(account, end, lang), ...leaseBands(account.holds, end, lang)],
+    leaderBands(account, end, lang),
   ];
+}
+
+function holderBands(account: Account, end: Micros, lang: Lang): Band[] {
+  const { holds, subject } = account;
+  const held = holds.flatMap(({ client, from, to, isLease }) =>
+    client === null || isLease ? [] : { from, to: to ?? end, name: nameIn(account, client), isStale: false },
+  );
+  return stretchesOf([...held, ...claimsOf(account, "stale-holder", end)]).map((stretch) => {
+    const band = bandOf(stretch, "holds", lang);
+    // Where no lock is used, several clients may be listed at once.
+    return subject === "lock" ? band : { ...band, wordings: subject === "lead" ? band.wordings.slice(-1) : [] };
+  });
+}
+
+function leaderBands(account: Account, end: Micros, lang: Lang): Band[] {
+  const { primary, primaries, comma } = MESSAGES[lang];
+  const elected = claimsOf(account, "leader", end);
+  const leaders = stretchesOf([...elected, ...claimsOf(account, "stale-leader", end)]);
+  const acting = stretchesOf(claimsOf(account, "primary", end)).map(({ from, to, real }): Band => {
+    const ids = real.join(comma);
+    return real.length > 1
+      ? { from, to, look: "rival", wordings: [primaries(ids), ids] }
+      : { from, to, look: "leads", wordings: [primary(ids), ids] };
+  });
+  // A member that is cut off campaigns in vain while another leads.
+  const campaigns = claimsOf(account, "candidate", end)
+    .filter(({ from }) => elected.every((one) => !covers(one, from)))
+    .map(({ from, to }): Band => ({ from, to, look: "asks", wordings: [] }));
+  return [...campaigns, ...leaders.map((stretch) => bandOf(stretch, "leads", lang)), ...acting];
+}
+
+function claimsOf(account: Account, kind: SpanKind, end: Micros): Claim[] {
+  const isStale = kind === "stale-holder" || kind === "stale-leader";
+  return account.spans.flatMap(({ kind: own, from, to, process }) =>
+    own === kind ? { from, to: to ?? end, name: nameIn(account, process), isStale } : [],
+  );
+}
+
+/** Cuts the time wherever a claim begins or ends, so that each band can name all who stand in it. */
+function stretchesOf(claims: readonly Claim[]): Stretch[] {
+  const beginning = new Map<Micros, Claim[]>();
+  for (const claim of claims) beginning.set(claim.from, [...(beginning.get(claim.from) ?? []), claim]);
+  const times = [...new Set(claims.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
+  let standing: readonly Claim[] = [];
+  return times.flatMap((from, i): Stretch | [] => {
+    standing = [...standing, ...(beginning.get(from) ?? [])].filter(({ to }) => to > from);
+    const namesOf = (isStale: boolean): string[] =>
+      standing.flatMap((one) => (one.isStale === isStale ? one.name : []));
+    return standing.length === 0 ? [] : { from, to: times[i + 1] ?? from, real: namesOf(false), stale: namesOf(true) };
+  });
+}
+
+/** Its shortest wording is the names alone. */
+function bandOf({ from, to, real, stale }: Stretch, verb: "holds" | "leads", lang: Lang): Band {
+  const messages = MESSAGES[lang];
+  const { comma } = messages;
+  const parts = [
+    ...(real.length > 0 ? [messages[verb](real.join(comma))] : []),
+    ...(stale.length > 0 ? [messages.stale(stale.join(comma))] : []),
+  ];
+  const look = stale.length === 0 ? verb : real.length === 0 ? "stale" : "rival";
+  return { from, to, look, wordings: [parts.join(comma), [...real, ...stale].join(comma)] };
 }
 
 function leaseBands(holds: Account["holds"], end: Micros, lang: Lang): Band[] {
@@ -84,17 +130,4 @@ function leaseBands(holds: Account["holds"], end: Micros, lang: Lang): Band[] {
       const to = changes[i + 1]?.at ?? at;
       return count > 0 && to > at ? { from: at, to, look: "holds", wordings: [MESSAGES[lang].leases(count)] } : [];
     });
-}
-
-function withStale(real: readonly Band[], stale: readonly Band[]): Band[] {
-  const rivals = stale.flatMap((one) =>
-    real.flatMap((other): Band | [] => {
-      const from = Math.max(one.from, other.from);
-      const to = Math.min(one.to, other.to);
-      return from < to ? { from, to, look: "rival", wordings: [] } : [];
-    }),
-  );
-  // The red half would lie over a name.
-  const isSplit = ({ from, to }: Band): boolean => rivals.some((rival) => rival.from < to && from < rival.to);
-  return [...stale, ...real.map((band) => (isSplit(band) ? { ...band, wordings: [] } : band)), ...rivals];
 }

@@ -57,13 +57,14 @@ function abbreviate(name: string): string {
   return name.length > 7 ? `${name.slice(0, 4)}…${name.slice(-2).trim()}` : name;
 }
 
-/** One lane for all servers: which one leads, what they do while none does, and a cross at each fault. */
+/** One lane for all servers: which ones think that they lead, who campaigns while none does, and a cross at each fault. */
 export function clusterLane(source: BandSource): TimelineLane {
   const { servers } = source.account;
   const bands = servers.flatMap((id) => processBands(source, id)).sort((a, b) => a.from - b.from);
   const leads = bands.filter(({ kind }) => kind === "leader" || kind === "primary");
+  const stale = bands.filter(({ kind }) => kind === "stale-leader");
   const leaderless = bands
-    .filter(({ kind }) => kind === "candidate" || kind === "stale-leader")
+    .filter(({ kind }) => kind === "candidate")
     .map((band) => ({
       ...band,
       from: leads.find(({ from, to }) => from <= band.from && band.from < to)?.to ?? band.from,
@@ -82,7 +83,7 @@ export function clusterLane(source: BandSource): TimelineLane {
   return {
     of: "cluster",
     name: servers.length > 1 ? `n1–${servers.length}` : "n1",
-    bands: [...roles, ...faults],
+    bands: [...stale, ...roles, ...faults],
     main: false,
   };
 }

@@ -9,6 +9,7 @@ const EN = {
   network: "network",
   disks: "disks",
   leader: (id: string, term: number) => `${id} leads term ${term}`,
+  staleLeader: (id: string) => `${id}: stale leader`,
   primary: (id: string) => `${id} is primary`,
   candidate: (id: string) => `${id} asks for votes`,
   ensemble: { leader: (id: string) => `${id} leads`, candidate: (id: string) => `${id} is looking` },
@@ -30,7 +31,6 @@ const EN = {
   sees: (what: string) => `sees ${what}`,
   lease: "lease",
   states: {
-    "stale-leader": "lost quorum",
     paused: "paused",
     down: "crashed",
     isolated: "isolated",
@@ -75,6 +75,7 @@ const ZH: typeof EN = {
   network: "网络",
   disks: "磁盘",
   leader: (id, term) => `领导者 ${id}（任期 ${term}）`,
+  staleLeader: (id) => `${id}：过期的领导者`,
   primary: (id) => `主节点 ${id}`,
   candidate: (id) => `${id} 在拉票`,
   ensemble: { leader: (id) => `领导者 ${id}`, candidate: (id) => `${id} 在寻找领导者` },
@@ -95,7 +96,6 @@ const ZH: typeof EN = {
   sees: (what) => `看到 ${what}`,
   lease: "租约",
   states: {
-    "stale-leader": "已失去多数派",
     paused: "停顿",
     down: "宕机",
     isolated: "被隔离",

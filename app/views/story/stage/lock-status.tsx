@@ -53,7 +53,7 @@ export function SharedFile() {
     <File
       {...file}
       isFenced={valueAt(replay.fenced, at)}
-      minToken={file.last?.token ?? null}
+      minToken={valueAt(replay.greatestToken, at)}
       highlighted={highlighted("file")}
       strings={label ? { ...strings, file: label } : strings}
       className={fileCss["file"]}

@@ -1,5 +1,5 @@
 /** The random faults of a run with lock clients or terminals, and the commands that repair any run. */
-import { slowDiskCommand } from "../../../../app/playback/store/slowing.ts";
+import { SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../../../app/playback/store/slowing.ts";
 import { laneIds, runsRaft } from "../../../../app/shared/view/facts.ts";
 import type { Mirror } from "../../../../app/shared/view/mirror.ts";
 import { linksOf } from "../../../../app/views/stage/faults.ts";
@@ -9,7 +9,7 @@ import { type Command, isDown, type RunConfig, SECOND, tablesOf } from "../../..
 export const pick = <Item>(rng: Rng, items: readonly Item[]): Item => items[rng.between(0, items.length - 1)] as Item;
 
 /** Redis's sentinel counts as a member here. */
-export function labFault(rng: Rng, view: Mirror, { disk }: RunConfig): Command[] {
+export function labFault(rng: Rng, view: Mirror, { disk, network }: RunConfig): Command[] {
   const { status, lab } = view;
   const memberIds = laneIds(view);
   const clients = lab?.clients.map(({ id }) => id) ?? [];
@@ -27,6 +27,8 @@ export function labFault(rng: Rng, view: Mirror, { disk }: RunConfig): Command[]
     [{ type: "pause", process: anyone }],
     [{ type: "partition", groups: [side, rest] }],
     [{ type: "cut", links: linksOf(member, [pick(rng, others)]) }],
+    [{ type: "cut", links: [pick(rng, linksOf(member, [pick(rng, others)]))] }],
+    slowLinkCommands(pick(rng, [SLOW_LATENCY, 3 * SECOND]), { from: member, to: pick(rng, others) }, network),
     [slowDiskCommand(3 * SECOND, member, disk)],
     [runsRaft(view) ? { type: "transfer", to: pick(rng, memberIds) } : { type: "crash", process: member }],
   ]);
@@ -38,6 +40,7 @@ export function repairsOf(view: Mirror, { disk, network }: RunConfig): Command[]
   return [
     { type: "heal" },
     ...slow.disks.map(({ id }) => slowDiskCommand(null, id, disk)),
+    ...slow.links.map(({ from, to }) => ({ type: "link", link: { from, to }, quality: network }) as const),
     ...processes.flatMap(({ id, liveness }): Command[] =>
       liveness === "running" ? [] : [{ type: isDown(liveness) ? "restart" : "resume", process: id }],
     ),

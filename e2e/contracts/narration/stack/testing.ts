@@ -9,9 +9,11 @@ import { caseNamed } from "../../../../engine/story/cases.ts";
 import { tablesOf } from "../../../../engine/systems/all/views.ts";
 import { IS_LONG_TIER } from "../../../../scripts/test/sample.ts";
 import { type Claim, wellFormed } from "./agreement.ts";
+import { clientClaims, resourceClaims, serverClaims } from "./close-up.ts";
 import type { Contract, Told } from "./contract.ts";
 import { pick, repairsOf } from "./faults.ts";
 import type { Shown } from "./shown.ts";
+import { barClaims, laneClaims } from "./timeline.ts";
 import type { Truth } from "./truth.ts";
 
 export const QUEUE = caseNamed("lock-queue").spec;
@@ -23,6 +25,9 @@ export function seedsOf(ofLongTier: number) {
   const length = Number(process.env["STACK_SEEDS"] ?? (IS_LONG_TIER ? ofLongTier : 1));
   return Array.from({ length }, (_, i) => i + 1);
 }
+
+/** The parts of a live page that are the same beside any picture, or in its place. */
+const AROUND_PICTURE = [barClaims, laneClaims, clientClaims, resourceClaims, serverClaims];
 
 export class Watched<Known extends Truth = Truth, Picture extends Told = Shown> {
   readonly contract;
@@ -52,15 +57,18 @@ export class Watched<Known extends Truth = Truth, Picture extends Told = Shown> 
     this.view = applyDelta(this.view, this.run.delta());
   }
 
-  /** Looks at each change of a chain, an entry or an election, and twice a second. */
+  /** Looks at each change of a chain, an entry, an election or the queue's length, and twice a second. */
   async watch(span: number) {
     for (let passed = 0; passed < span; passed += 4 * MS) {
-      const { candidacies } = this.view;
+      const { candidacies, lab } = this.view;
       const before = tablesOf(this.view);
       await this.skip(4 * MS);
       const now = tablesOf(this.view);
       const hasChanged =
-        before?.entries !== now?.entries || before?.legs !== now?.legs || candidacies !== this.view.candidacies;
+        before?.entries !== now?.entries ||
+        before?.legs !== now?.legs ||
+        candidacies !== this.view.candidacies ||
+        lab?.queue.length !== this.view.lab?.queue.length;
       if (hasChanged || passed % (500 * MS) === 0) await this.check();
     }
   }
@@ -78,7 +86,8 @@ export class Watched<Known extends Truth = Truth, Picture extends Told = Shown> 
     const { shown, truth } = moment;
     // An incident's rows take the place of the steps, and belong to no chain.
     const ofSteps = shown.chain === null ? [] : steps(shown, truth);
-    for (const claim of [...wellFormed(shown), ...ofSteps, ...checks.flatMap((check) => check(moment))])
+    const ofPicture = [...wellFormed(shown), ...ofSteps, ...checks.flatMap((check) => check(moment))];
+    for (const claim of [...ofPicture, ...AROUND_PICTURE.flatMap((check) => check(this.view, moment))])
       this.#note(claim, shown);
   }
 

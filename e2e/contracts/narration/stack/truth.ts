@@ -12,6 +12,7 @@ import { callId } from "../../../../engine/systems/etcd/core/member/core.ts";
 import { callLabel, readRequest } from "../../../../engine/systems/etcd/core/member/requests.ts";
 import type { MvccChange } from "../../../../engine/systems/etcd/core/mvcc/history.ts";
 import { RaftRecord } from "./raft-record.ts";
+import type { Queued } from "./rule.ts";
 
 export type LogEntry = Parameters<typeof envelopeOf>[0];
 
@@ -131,6 +132,10 @@ export class Truth extends RaftRecord {
   readonly states = new Map<string, string>();
   /** When each entry was first applied, by its request. */
   readonly appliedAt = new Map<string, number>();
+  /** Whether the resource is set to refuse old tokens. */
+  isFenced: boolean;
+  /** The token of the resource's last write. Undefined before the first. */
+  lastToken: string | null | undefined;
   readonly #deadlines = new Map<string, number>();
   readonly #watchers = new Map<string, string>();
   readonly #askers = new Map<string, string | undefined>();
@@ -141,6 +146,7 @@ export class Truth extends RaftRecord {
   constructor(run: Run) {
     super();
     this.run = run;
+    this.isFenced = run.spec.config.lab?.fenced === true;
     run.listener = (traced) => this.add(traced);
   }
 
@@ -210,6 +216,8 @@ export class Truth extends RaftRecord {
 
   #addProgram({ event, process, at }: TraceEvent): void {
     const who = clientName(String(process));
+    if (event.type === "resource-fence") this.isFenced = event.on;
+    if (event.type === "resource-wrote") this.lastToken = event.token;
     if (event.type === "resource-refused") this.refusal = { ...event, who: clientName(event.client), at };
     if (event.type === "resource-wrote")
       this.writes.push({ who: clientName(event.client), value: Number(event.value), at });
@@ -354,6 +362,23 @@ export class Truth extends RaftRecord {
 
   get leader(): TrueMember | undefined {
     return this.members.find((one) => one.role === "leader" && !one.isPaused && this.reachesQuorum(one.id, one.term));
+  }
+
+  /** The servers that think that they lead, whether they do or not. */
+  get selfStyledLeaders(): string[] {
+    return this.members.flatMap(({ id, role }) => (role === "leader" ? id : []));
+  }
+
+  /** The running server whose store decides who holds the lock. */
+  get decidingLeader(): string | undefined {
+    return this.leader?.id;
+  }
+
+  /** Whether the first entry of the queue is the one in which this client believes, and not one that it has left behind. */
+  holdsBy(who: string, first: Queued | undefined): boolean {
+    const identity = this.identities.get(who);
+    const isOwn = [first?.key, first?.holderIdentity].includes(identity ?? "") || !this.hasHad(identity ?? "");
+    return first?.owner === who && isOwn;
   }
 
   /** `applied` is undefined until a member has applied the entry. */

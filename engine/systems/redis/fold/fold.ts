@@ -136,7 +136,7 @@ export class RedisFold extends StackFold<RedisView> {
       case "redis-key":
         return this.#onChange(process, event);
       case "redis-key-gone": {
-        const change = { key: event.key, value: null };
+        const change = { key: event.key, value: null, expireAt: null };
         const isExpiry = event.why === "expired" && this.#primacy.acting.includes(process);
         return isExpiry ? this.#onExpiry(at, process, change) : this.#onChange(process, change);
       }
@@ -196,9 +196,9 @@ export class RedisFold extends StackFold<RedisView> {
   }
 
   /** A replica's changes are known from the stream. */
-  #onChange(server: ProcessId, { key, value }: Change): void {
+  #onChange(server: ProcessId, { key, value, expireAt }: Change): void {
     if (this.#following.get(server)) return;
-    this.#changes.push({ key, value });
+    this.#changes.push({ key, value, expireAt });
     this.#offset = null;
   }
 

@@ -33,6 +33,7 @@ export const NO_HISTORIES: HistoriesState = { servers: [], streams: [], lastInde
 export interface Change {
   readonly key: string;
   readonly value: string | null;
+  readonly expireAt: number | null;
 }
 
 const EMPTY: Server = { stream: null, writes: [], coming: [], snapshot: [], beforeStart: null, startIndex: 0 };
@@ -95,7 +96,7 @@ export class Histories {
   append(
     at: Micros,
     server: ProcessId,
-    { key, value }: Change,
+    { key, value, expireAt }: Change,
     command: RedisWrite["command"],
     offset: number | null,
     sentAt: Micros,
@@ -116,6 +117,7 @@ export class Histories {
       key,
       value: value ?? last?.value ?? "",
       owner: (effect === "set" ? command?.client : last?.owner) ?? null,
+      expireAt,
       askedAt: effect === "set" ? sentAt : (last?.askedAt ?? sentAt),
     };
     this.#lastIndex = index;

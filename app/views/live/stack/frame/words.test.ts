@@ -92,18 +92,21 @@ describe("what a step did", () => {
   });
 });
 
-it("a band splits while a stale belief stands beside a true one", async () => {
+it("a band names a stale belief beside a true one, and the next band names the true one", async () => {
   const looks = async (script: string) => {
     const { view } = await ScriptedRun.of(script);
     return bandsOf(accountFor(view), view.at, "en").map((row) => row.map(({ look, wordings }) => wordings[0] ?? look));
   };
   expect(await looks("run; at 2; pause A; at 9.2")).toEqual([
-    ["stale", "A holds", "holds", "rival"],
+    ["A holds", "B holds, A stale"],
     ["asks", "n1 leads"],
   ]);
-  expect((await looks("run; at 5.5; split n1 A; at 6.75"))[1]).toEqual(
-    expect.arrayContaining(["n1 leads", "stale", "rival"]),
-  );
+  expect((await looks("run; at 5.5; split n1 A; at 12"))[1]?.filter((words) => words !== "asks")).toEqual([
+    "n1 leads",
+    "n1 stale",
+    expect.stringMatching(/^n[23] leads, n1 stale$/),
+    expect.stringMatching(/^n[23] leads$/),
+  ]);
 });
 
 it.each([

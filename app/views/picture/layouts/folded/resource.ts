@@ -1,5 +1,5 @@
 /** What the lock protects, as an object with a line from each client. It tells the fate of the latest write itself. */
-import { clientName, type ResourceView, type ResourceWrite } from "../../../../../engine/index.ts";
+import { checksTokens, clientName, type ResourceView, type ResourceWrite } from "../../../../../engine/index.ts";
 import type { Note } from "../lesson/notes.ts";
 import type { CardContent } from "../../scene/card-content.ts";
 import { along, type Box, centreOf, clamp, lengthOf, type Path } from "../../marks/geometry.ts";
@@ -72,7 +72,8 @@ type Texts = Record<"title" | "value" | "news" | "gate", (room: number) => Piece
 
 function textsOf(scene: SceneContent, resource: ResourceView, fate: Note | null, scale: number): Texts {
   const messages = FOLDED_WORDS[scene.language.lang];
-  const { counter, writer, fenced, greatest } = resource;
+  const { counter, writer, greatest } = resource;
+  const isChecking = scene.view.lab !== null && checksTokens(scene.view.lab);
   const names = counter ? messages.counter : PICTURE_MESSAGES[scene.language.lang].file;
   const label = scene.labels?.["file"];
   const titlesIn = (room: number): Wordings => (label ? (room < LABEL_ROOM_MIN ? [] : [label]) : [...names, ""]);
@@ -84,7 +85,7 @@ function textsOf(scene: SceneContent, resource: ResourceView, fate: Note | null,
     news: (room) => fate && notePiece(scene, fate, SIZES.news * scale, room),
     gate(room) {
       const wordings = greatest === null ? messages.checks : messages.highest(greatest);
-      const text = say(scene, fenced ? [...wordings, ""] : [], gateType, "on-strong", room - gateType.size);
+      const text = say(scene, isChecking ? [...wordings, ""] : [], gateType, "on-strong", room - gateType.size);
       const look = { height: 1.55 * gateType.size, padding: gateType.size / 2, radius: 6, fill: "cause" } as const;
       return text.width === 0 ? null : badge(text, look);
     },

@@ -2,6 +2,7 @@
 import {
   byChain,
   type Leg,
+  linked,
   type Micros,
   present,
   RENEWAL,
@@ -124,10 +125,12 @@ function commandChain(view: Mirror, legs: readonly Leg[]): Chain {
   const asks = command === undefined ? "done" : stateOf(ofKind(legs, "ask"));
   const mayWrite = write !== undefined || (!hasRun && command?.headsFor !== undefined);
   const isCopied = write !== undefined && serversWith(view, write).length > 1;
+  const isCutOff =
+    write !== undefined && serversAs(view, "replica").every((id) => !linked(view.cuts, write.server, id));
   // The answer and the copy leave together, so neither step waits for the other.
   const copy = isCopied
     ? "done"
-    : copies.length === 0 && replies.length > 0
+    : copies.length === 0 && (replies.length > 0 || isCutOff)
       ? "stuck"
       : stateOf(copies.filter((leg) => !hasArrived(leg, at)));
   const waits = mayWrite && command?.intent === "take" && replicasAwaited(view) > 0 ? waitState(view, legs) : null;

@@ -5,14 +5,18 @@ import {
   type LabClientView,
   type Leg,
   linked,
+  type Micros,
+  MS,
   present,
   type ProcessId,
+  readingOf,
   type RedisView,
   type RedisWrite,
   type SentinelView,
   type StreamView,
   type Takeover,
   type WaitView,
+  WALL_AT_START,
 } from "../../../../../engine/index.ts";
 import { livenessOf } from "../../../../shared/view/facts.ts";
 import { isInWait } from "../../../../shared/view/lock-facts.ts";
@@ -91,6 +95,20 @@ export function keyOn(view: Mirror, id: ProcessId): RedisWrite | undefined {
   return keyAfter(
     writesOn(view, id).findLast(({ key, at }) => key === view.lab?.lock && !(view.isInBeat && at === view.at)),
   );
+}
+
+/** The time in a timestamp lock's value, counted from the run's start. Null for any other value. */
+export function deadlineIn(value: string): Micros | null {
+  return /^\d{13}$/.test(value) ? Number(value) * MS - WALL_AT_START : null;
+}
+
+/**
+ * Whether a server's key is past its TTL, or past the time in its value. No command sees a key after its TTL, but Redis
+ * deletes it only a little later.
+ */
+export function hasExpired(view: Mirror, id: ProcessId, { value, expireAt }: RedisWrite): boolean {
+  const reading = readingOf(redisOf(view).clocks.get(id), view.at);
+  return (expireAt !== null && expireAt * MS - WALL_AT_START <= reading) || (deadlineIn(value) ?? Infinity) <= view.at;
 }
 
 export type CommandCause = Extract<Cause, { readonly is: "command" }>;

@@ -10,6 +10,7 @@ import type { CellContent, Count, LogContent, MemberContent } from "../../model/
 import type { Lanes } from "../../model/stack-model.ts";
 import {
   allWrites,
+  hasExpired,
   isOld,
   isRunning,
   keyOn,
@@ -83,7 +84,7 @@ function serverContent(view: Mirror, id: ProcessId, lang: Lang): MemberContent {
 
 /** Whose key a server has. It is a warning if a client relies on another. */
 function keyCount(view: Mirror, id: ProcessId, lang: Lang): Count {
-  const { hasKey, hadKey, wroteKey, oldKey, noKey } = REDIS_MESSAGES[lang];
+  const { hasKey, hadKey, wroteKey, oldKey, expiredKey, noKey } = REDIS_MESSAGES[lang];
   const key = keyOn(view, id);
   const isUp = !isDown(livenessOf(id)(view));
   const believers = view.lab?.clients.filter(({ believes }) => believes) ?? [];
@@ -94,6 +95,7 @@ function keyCount(view: Mirror, id: ProcessId, lang: Lang): Count {
   // The loser of a race with GETSET leaves its value in the key.
   const isFromLoser = key?.command?.name === "GETSET" && (view.lab?.queue[0]?.client ?? key.owner) !== key.owner;
   if (key === undefined) return { figure: noKey, what: [], tone };
+  if (isUp && hasExpired(view, id, key)) return { figure: [letterOf(key.owner)], what: expiredKey, tone };
   const current = isUp ? (isFromLoser ? wroteKey : hasKey) : hadKey;
   return { figure: [letterOf(key.owner)], what: isOld(view, key) ? oldKey : current, tone };
 }

@@ -33,6 +33,7 @@ export const REDIS_MESSAGES = defineMessages({
     hasKey: ["has the key", "has it"],
     hadKey: ["had the key", "had it"],
     oldKey: ["old key", "old"],
+    expiredKey: ["expired key", "expired"],
     noKey: ["no key", "–"],
     elsewhere: {
       earlier: ["Its last write is further back.", "further back"],
@@ -79,6 +80,7 @@ export const REDIS_MESSAGES = defineMessages({
     hasKey: ["拥有键"],
     hadKey: ["曾有键"],
     oldKey: ["旧键"],
+    expiredKey: ["键已到期", "已到期"],
     noKey: ["没有键", "–"],
     elsewhere: { earlier: ["它的最后一次写入在更前面。", "在更前面"], later: ["只列出它较晚的写入。", "在更后面"] },
     renew: ["续约"],

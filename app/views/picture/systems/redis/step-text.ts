@@ -9,6 +9,7 @@ import type { Hop } from "../../model/hops.ts";
 import type { TokenWords } from "../../model/content.ts";
 import {
   commandOf,
+  deadlineIn,
   inheritance,
   lastTakeover,
   primaryFault,
@@ -21,7 +22,7 @@ import {
   writeOf,
 } from "./facts.ts";
 import { keyText, REDIS_MESSAGES, verbOf } from "./messages.ts";
-import { clockText, deadlineIn } from "./store.ts";
+import { clockText } from "./store.ts";
 
 const MESSAGES = defineMessages({
   en: {

@@ -3,13 +3,11 @@ import {
   clientName,
   type LabView,
   type Micros,
-  MS,
   type ProcessId,
   type QueuePlace,
   readingOf,
   type RedisWrite,
   SECOND,
-  WALL_AT_START,
 } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
@@ -22,13 +20,18 @@ import type { LeaseModel } from "../../model/key-model.ts";
 import { asDeleted, leaseContent } from "../../scene/key-content.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import type { ShownStore } from "../../model/stack-model.ts";
-import { isRunning, keyOn, primaryFault, primaryOf, redisOf, replacedPrimaries, writeOf, writesOn } from "./facts.ts";
+import {
+  deadlineIn,
+  isRunning,
+  keyOn,
+  primaryFault,
+  primaryOf,
+  redisOf,
+  replacedPrimaries,
+  writeOf,
+  writesOn,
+} from "./facts.ts";
 import { REDIS_MESSAGES } from "./messages.ts";
-
-/** The time in a timestamp lock's value, counted from the run's start. Null for any other value. */
-export function deadlineIn(value: string): Micros | null {
-  return /^\d{13}$/.test(value) ? Number(value) * MS - WALL_AT_START : null;
-}
 
 /** Nobody can compare thirteen digits, so a wall clock's time is given in seconds since the clients started. */
 export function clockText({ lab }: Mirror, reading: Micros, lang: Lang): string {

@@ -46,7 +46,7 @@ function store({
 }
 
 function servers({ shown: { members }, truth }: Known): Claim[] {
-  return members.flatMap(({ id, role, count, term }): Claim[] => {
+  return members.flatMap(({ id, role, count, term, note }): Claim[] => {
     const isPrimary = truth.server(id)?.isPrimary;
     const own = id === "s1" ? "sentinel" : members.length === 1 ? "server" : isPrimary ? "primary" : "replica";
     const state = truth.crashed.has(id) ? "crashed" : truth.paused.has(id) ? "paused" : own;
@@ -55,9 +55,14 @@ function servers({ shown: { members }, truth }: Known): Claim[] {
     const [what = ""] = count?.what ?? [];
     const key = truth.keyOn(id);
     const isNamed = count?.figure[0] === (truth.ownerOn(id) ?? "no key");
+    const isExpired = what.includes("expired");
+    const isDescribed = !key || truth.crashed.has(id) || isExpired === truth.hasExpiredKey(id);
+    const hasItsAge = !key || isExpired || /old/.test(what) === truth.isOld(key.value);
+    const isReplaced = isPrimary === true && truth.promoted !== undefined && truth.promoted !== id;
     return [
       ofRole,
-      [`${id}: ${count?.figure[0]} ${what}`, isNamed && (!key || /old/.test(what) === truth.isOld(key.value))],
+      [`${id}: ${count?.figure[0]} ${what}`, isNamed && isDescribed && hasItsAge],
+      ...(note ? [[`${id}’s note: ${note.wordings[0]}`, isReplaced] as const] : []),
     ];
   });
 }

@@ -34,6 +34,8 @@ function progressOf(truth: RedisTruth, { chain }: Pick<Shown, "chain">): Progres
 }
 
 const hasRun = ({ command }: Progress): boolean => command?.ranAt !== undefined;
+/** A command that arrives behind a WAIT runs only after it. */
+const hasArrived = ({ command }: Progress): boolean => command?.message?.deliveredAt !== undefined;
 const isAnswered = ({ command }: Progress): boolean => command?.reply?.message?.deliveredAt !== undefined;
 const isCopied = ({ truth, change }: Progress): boolean => change !== undefined && truth.isCopied(change);
 const replicaCount = ({ truth }: Progress): number => truth.servers.filter(({ isPrimary }) => !isPrimary).length;
@@ -63,7 +65,7 @@ const RULES: StepRules<Progress> = {
     [
       /(\w) sends (.+)/,
       (progress, who, name) =>
-        given(progress.command?.who === who && isCommand(name, progress.command.words), hasRun(progress)),
+        given(progress.command?.who === who && isCommand(name, progress.command.words), hasArrived(progress)),
     ],
     [/(n\d) (sets|deletes) the key(’s TTL)?/, changes],
     [/(n\d) looks at the key/, (progress, id) => given(progress.command?.server === id, hasRun(progress))],

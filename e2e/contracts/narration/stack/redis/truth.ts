@@ -1,4 +1,5 @@
 /** What Redis's servers really have, read from their memory, and what they have been asked. */
+import { WALL_AT_START } from "../../../../../engine/bus/clock.ts";
 import { clientName, MS } from "../../../../../engine/index.ts";
 import type { TraceEvent } from "../../../../../engine/bus/events.ts";
 import { summarizeValue } from "../../../../../engine/systems/redis/core/messages.ts";
@@ -34,6 +35,7 @@ export interface TrueCommand {
   readonly args: readonly string[];
   readonly words: string;
   readonly at: number;
+  readonly message: Sent | undefined;
   ranAt?: number;
   change?: TrueChange;
   reply?: { readonly value: unknown; readonly message: Sent | undefined };
@@ -100,12 +102,13 @@ export class RedisTruth extends Truth {
   }
 
   /**
-   * Whether another server has had the same change. A replica does not report a deletion if it lacks the key, or if the
+   * Whether a replica has had the same change. Only a primary finds a key expired. A replica does not report a deletion if it lacks the key, or if the
    * same command has set the key again.
    */
   isCopied(change: TrueChange): boolean {
     const { server, at, value, expireAt } = change;
-    const isSame = (one: TrueChange): boolean => one.value === value && one.expireAt === expireAt;
+    const isSame = (one: TrueChange): boolean =>
+      one.value === value && one.expireAt === expireAt && one.why !== "expired";
     if (this.changes.some((one) => one.server !== server && one.at > at && isSame(one))) return true;
     if (value !== undefined) return false;
     const next = this.changes.find((one) => one.server === server && one.at === at && one.value !== undefined);
@@ -121,6 +124,23 @@ export class RedisTruth extends Truth {
   /** The server that was promoted last. */
   get promoted(): string | undefined {
     return this.turns.findLast(({ what }) => what === "primary replicaof")?.server;
+  }
+
+  override get selfStyledLeaders(): string[] {
+    return this.servers.flatMap(({ id, isPrimary }) => (isPrimary ? id : []));
+  }
+
+  /** A replaced primary decides only while no other one is up. */
+  override get decidingLeader(): string | undefined {
+    const running = this.selfStyledLeaders.filter((id) => this.runs(id));
+    return running.find((id) => id === this.promoted) ?? running[0];
+  }
+
+  /** Whether a key is past its TTL, or past the time in its value. Redis deletes such a key only later, if ever. */
+  hasExpiredKey(id: string): boolean {
+    const { value = "", expireAt = null } = this.keyOn(id) ?? {};
+    const endsAt = Math.min(expireAt ?? Infinity, /^\d{13}$/.test(value) ? Number(value) : Infinity);
+    return endsAt * MS - WALL_AT_START <= this.at;
   }
 
   override get takenOverAt(): number {
@@ -189,7 +209,15 @@ export class RedisTruth extends Truth {
     };
     const id = `${event.segment.connection}#${n}`;
     if (args && process.startsWith("c"))
-      this.commands.push({ id, who: clientName(process), server: event.to, args, words: args.join(" "), at });
+      this.commands.push({
+        id,
+        who: clientName(process),
+        server: event.to,
+        args,
+        words: args.join(" "),
+        at,
+        message: this.sent.get(event.message),
+      });
     const asked = reply && event.to.startsWith("c") ? this.commands.findLast((one) => one.id === id) : undefined;
     if (asked !== undefined) asked.reply = { value: reply?.value, message: this.sent.get(event.message) };
   }

@@ -1,5 +1,5 @@
 /** The random faults of the Raft page. */
-import { slowDiskCommand } from "../../../../../app/playback/store/slowing.ts";
+import { slowDiskCommand, slowLinkCommands } from "../../../../../app/playback/store/slowing.ts";
 import type { Mirror } from "../../../../../app/shared/view/mirror.ts";
 import type { Rng } from "../../../../../engine/base/rng.ts";
 import type { Command, ProcessId, RunConfig } from "../../../../../engine/index.ts";
@@ -44,6 +44,18 @@ export function registerFault(rng: Rng, view: Mirror, { disk }: RunConfig): Comm
     [{ type: "time-out", process: other }],
     [{ type: "transfer", to: other }],
     [slowDiskCommand(10 * timing.tick * timing.electionTicks, other, disk)],
+    slowLinkCommands(
+      2 * timing.tick * timing.electionTicks,
+      {
+        from: process,
+        to:
+          pick(
+            rng,
+            memberIds.filter((id) => id !== process),
+          ) ?? process,
+      },
+      network,
+    ),
     [{ type: "snapshot", process }],
     pick<Command[]>(rng, [
       [{ ...change, steps: [remove] }],
