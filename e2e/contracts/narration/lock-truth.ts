@@ -38,6 +38,10 @@ export class LockTruth {
     return clientIds(this.#lab).find((id) => id === client) ?? null;
   }
 
+  get decidingServer(): ProcessId | undefined {
+    return this.#servers.decidingServer?.();
+  }
+
   /** When a key expires, which causes no event. */
   expiryAfter(now: Micros): Micros {
     const at = this.#servers.endsAt(now);

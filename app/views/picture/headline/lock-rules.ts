@@ -184,7 +184,8 @@ export function handover({ lab, language, chain }: LockFacts, rest: () => Headli
   const next = lab.queue.find(({ client }) => client !== first.from)?.client;
   const isUnaware = lab.clients.some(({ id, believes, liveness }) => id === next && !believes && !isDown(liveness));
   const isOrphan = lab.queue.find(({ client }) => client === next)?.remark === "orphaned";
-  if (!wasHolder || !isGoing || !next || !isUnaware || isOrphan) return null;
+  const hasLetGo = lab.clients.every(({ id, believes }) => id !== first.from || !believes);
+  if (!wasHolder || !hasLetGo || !isGoing || !next || !isUnaware || isOrphan) return null;
   const title = MESSAGES[language.lang].handover(clientName(first.from), clientName(next));
   return { title, detail: rest().detail, topic: "lock" };
 }

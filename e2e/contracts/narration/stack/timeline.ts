@@ -15,7 +15,7 @@ type Known = Omit<Facts, "line">;
 const staleLeaders = (truth: Truth): string[] => truth.selfStyledLeaders.filter((id) => id !== truth.leader?.id);
 
 const staleHolders = ({ truth, queue }: Known): string[] =>
-  [...truth.believers].filter((who) => !truth.holdsBy(who, queue[0]));
+  [...truth.believers].filter((who) => who !== queue[0]?.owner);
 
 const LEADER_BANDS: readonly Rule[] = [
   [/(n\d) leads/, ({ truth }, id) => truth.leader?.id === id && staleLeaders(truth).length === 0],

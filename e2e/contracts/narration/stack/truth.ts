@@ -12,7 +12,6 @@ import { callId } from "../../../../engine/systems/etcd/core/member/core.ts";
 import { callLabel, readRequest } from "../../../../engine/systems/etcd/core/member/requests.ts";
 import type { MvccChange } from "../../../../engine/systems/etcd/core/mvcc/history.ts";
 import { RaftRecord } from "./raft-record.ts";
-import type { Queued } from "./rule.ts";
 
 export type LogEntry = Parameters<typeof envelopeOf>[0];
 
@@ -325,7 +324,10 @@ export class Truth extends RaftRecord {
         },
       ];
     });
-    for (const { id, durable } of this.members) if (durable < this.#commit) this.behindAt.set(id, this.at);
+    for (const { id, durable, log } of this.members) {
+      const own = log.find(({ index }) => index === this.#commit);
+      if (durable < this.#commit || (own !== undefined && !this.isCommitted(own))) this.behindAt.set(id, this.at);
+    }
   }
 
   /** Gets all that a member has in memory, whenever the members are read. */
@@ -372,13 +374,6 @@ export class Truth extends RaftRecord {
   /** The running server whose store decides who holds the lock. */
   get decidingLeader(): string | undefined {
     return this.leader?.id;
-  }
-
-  /** Whether the first entry of the queue is the one in which this client believes, and not one that it has left behind. */
-  holdsBy(who: string, first: Queued | undefined): boolean {
-    const identity = this.identities.get(who);
-    const isOwn = [first?.key, first?.holderIdentity].includes(identity ?? "") || !this.hasHad(identity ?? "");
-    return first?.owner === who && isOwn;
   }
 
   /** `applied` is undefined until a member has applied the entry. */

@@ -28,7 +28,8 @@ const EN = {
     holds: "The upper band of the timeline shows who held the lock.",
     leases: "The upper band of the timeline shows when there were leases, and how many.",
     leads: "The lower band shows who led. Violet is an election.",
-    stale: "A pink band is a former holder or leader that has not noticed. It turns red beside the real one.",
+    stale:
+      "A pink band is a former holder or leader that has not noticed. A band of two colours has both that one and the real one.",
     index: "An index counts every entry of the log. A revision counts only the changes to keys, so the two differ.",
     token: "A fencing token is the revision that created the holder’s key, so a later holder has a greater one.",
     proxy: "proxy writes two settings under /config/, and watches /services/ to find the API servers.",
@@ -64,7 +65,7 @@ export const LEGEND_MESSAGES = defineMessages({
       holds: "时间线的上一条色带表示谁持有锁。",
       leases: "时间线的上一条色带表示何时有租约，以及有多少个。",
       leads: "下一条色带表示谁是领导者。紫色是选举。",
-      stale: "粉色的色带是还没察觉的前持有者或前领导者。与真正的那个并存时，它会变红。",
+      stale: "粉色的色带是还没察觉的前持有者或前领导者。双色的色带表示它与真正的那个并存。",
       index: "索引给日志的每个条目编号。revision 只给键的变更编号，所以两者不同。",
       token: "fencing token 是创建持有者的键的那个 revision，所以后来的持有者的 token 更大。",
       proxy: "proxy 在 /config/ 下写入两项设置，并监听 /services/ 来发现 API 服务器。",

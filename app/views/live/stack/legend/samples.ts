@@ -55,6 +55,10 @@ export function samplesOf(ruler: Ruler): Partial<Record<SampleName, readonly Mar
     holds: [holding],
     leases: [holding],
     leads: [band("asking", { width: 7 }), band(blend("leading", "30%", "leading-wash"), { x: 8, width: 36 })],
-    stale: [band(blend("danger", "20%", "danger-wash")), band("danger", { x: 22, width: 22, height: 9 })],
+    stale: [
+      band(blend("danger", "20%", "danger-wash")),
+      band(blend("leading", "30%", "leading-wash"), { x: 22, width: 22 }),
+      band(blend("danger", "45%", "paper"), { x: 22, width: 22, height: 9 }),
+    ],
   };
 }

@@ -1,10 +1,18 @@
 /** The one cause that ZooKeeper's picture explains at a moment, its steps in words, and the words on its messages. */
-import { clientName, type Leg, type Micros, present, SECOND } from "../../../../../engine/index.ts";
+import { byChain, clientName, type Leg, type Micros, present, SECOND } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { lastActionAt } from "../../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import { type Chain, type ChainStep, isApplied, type StepModel, stepsOf, wakingLegs } from "../../model/chain.ts";
+import {
+  type Chain,
+  type ChainStep,
+  isApplied,
+  ofKind,
+  type StepModel,
+  stepsOf,
+  wakingLegs,
+} from "../../model/chain.ts";
 import { letterOf } from "../../model/client-model.ts";
 import { type Hop, legsOf } from "../../model/hops.ts";
 import type { TokenWords } from "../../model/content.ts";
@@ -40,9 +48,9 @@ export function zooKeeperChain(view: Mirror, isStepping: boolean): Chain | null 
     hasChangedLeader(view) &&
     at < status.since + RECONNECTING &&
     lastActionAt(view) < status.since;
-  const isReconnecting =
-    isNew && !areConnected(view) && !legsOf(view).some(({ kind, start }) => kind === "apply" && start > status.since);
   const election = chain?.kind === "election" ? chain : null;
+  if (hasMovedOn(view, isStepping)) return election === null ? chain : null;
+  const isReconnecting = isNew && !areConnected(view);
   // If a follower's catching up came between, the new leader would be announced twice.
   const goesOn = isReconnecting && (chain === null || chain.kind === "catch-up");
   if (election === null && !goesOn) return chain;
@@ -58,6 +66,20 @@ export function zooKeeperChain(view: Mirror, isStepping: boolean): Chain | null 
     legs: election?.legs ?? [],
     entry: undefined,
   };
+}
+
+/** Whether the lock has changed hands, or a write has had its steps, since the leader was elected. The election is then no longer news. */
+function hasMovedOn(view: Mirror, isStepping: boolean): boolean {
+  const { leader, since } = view.status;
+  if (leader === null) return false;
+  if (view.lab?.held.some(({ from, to }) => (to ?? from) > since)) return true;
+  return byChain(legsOf(view)).some((legs) => {
+    const [first] = legs;
+    if (ofKind(legs, "apply").some(({ start }) => start > since)) return true;
+    if (first?.cause?.is !== "write" || first.start <= since) return false;
+    const write = znodeChain(view, legs);
+    return isNotable(view, write, isStepping) && !isConnecting(write);
+  });
 }
 
 /** A change of leader drops every client, whether or not that has noticed. */
