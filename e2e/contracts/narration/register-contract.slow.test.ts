@@ -1,9 +1,10 @@
 /** Under seeded random faults and requests, all that the Raft page's picture shows must be true of its members. */
 import { beforeAll, expect, it } from "vitest";
 import { loadLang } from "../../../app/i18n/language.ts";
-import { raftSpec } from "../../../app/views/picture/testing.ts";
+import { latestWrite, stageLostWrite } from "../../../app/views/live/stack/staged/lost-write.ts";
+import { raftSpec, ScriptedRun } from "../../../app/views/picture/testing.ts";
 import { rngFor } from "../../../engine/base/rng.ts";
-import { MS } from "../../../engine/index.ts";
+import { MS, type ProcessId } from "../../../engine/index.ts";
 import { RULE_CASES } from "../../../engine/api/rule-cases.ts";
 import { REGISTER, type RegisterShown } from "./stack/register/contract.ts";
 import { requestAndSuffer } from "./stack/register/testing.ts";
@@ -48,6 +49,41 @@ it.each(RULE_CASES)("the rule case $id", async ({ spec, commands, endsAt, expect
   await watched.check();
   expect(watched.failures()).toBe("");
   expect(watched.said.has("Invariant violated.")).toBe(violation !== null);
+});
+
+/** Checks every moment from the script's first command on. */
+async function watchAgain({ spec, run }: ScriptedRun, endsAt: number) {
+  const watched = new Watched(REGISTER, spec);
+  await watched.skip(run.commands[0]!.at);
+  for (const { at, command } of run.commands) {
+    await watched.watch(at - watched.view.at - 4 * MS);
+    await watched.skip(at - watched.view.at);
+    watched.run.command(command);
+  }
+  await watched.watch(endsAt - watched.view.at);
+  return watched;
+}
+
+it.each(["members=3 seed=1", "members=3 seed=2", "members=5 seed=1"])(
+  "a write that is lost with its leader: %s",
+  async (settings) => {
+    const scripted = await ScriptedRun.of(`run raft ${settings}; at 2; write x=1; at 3`);
+    const staged = await stageLostWrite(scripted.player, latestWrite(scripted.run.commands, scripted.view.at)!);
+    const watched = await watchAgain(scripted, staged!.outcomeAt + 50 * MS);
+    expect(watched.failures()).toBe("");
+    expect(watched.said).toContain(`the line of the failed copy to ${watched.view.status.leader} ends early`);
+  },
+);
+
+it("a stale leader whose follower's copy is overwritten", async () => {
+  const scripted = await ScriptedRun.of(
+    "run raft checkQuorum=false; at 1; split n5 n1; write x=1 n5; at 2; heal; split n5; at 3",
+  );
+  expect(scripted.view.members.get("n5" as ProcessId)).toMatchObject({
+    role: "leader",
+    progress: { n1: { match: 2 } },
+  });
+  expect((await watchAgain(scripted, scripted.view.at)).failures()).toBe("");
 });
 
 it.each<[keyof RegisterShown, string, string]>([

@@ -2,7 +2,17 @@
 import { linked, type ProcessId } from "../../../../engine/index.ts";
 import { laneIds, runsRaft } from "../../../shared/view/facts.ts";
 import { type Anchor, type Hop, legsOf } from "../model/hops.ts";
-import { centreOf, clamp, type HopRoute, type Path, type Point, rounded, type Route } from "../marks/geometry.ts";
+import {
+  along,
+  centreOf,
+  clamp,
+  type HopRoute,
+  lengthOf,
+  type Path,
+  type Point,
+  rounded,
+  type Route,
+} from "../marks/geometry.ts";
 import { applyOf, boxAt, copyOf, countOf, laneAt, linkOf, wireOf } from "./routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 
@@ -40,6 +50,12 @@ export function routeOf(scene: SceneContent, hop: Hop): HopRoute | null {
   const route = from.is === "cell" && to.is !== "client" ? withinLog(scene, from, to) : overNetwork(scene, from, to);
   if (route === null) return null;
   return linked(scene.view.cuts, from.id, to.id) ? { path: route.path } : route;
+}
+
+/** Where the line of a copy that does not arrive ends, whether or not its link is cut. */
+export function copyBreakOf(scene: SceneContent, { from, to }: Hop, { path, breakAt }: HopRoute): Point {
+  const isInLog = from.is === "cell" && to.is === "cell" && !scene.ownRoute;
+  return breakAt ?? (isInLog ? withinLog(scene, from, to)?.breakAt : undefined) ?? along(path, lengthOf(path) / 2);
 }
 
 /** A write leaves through the top of its card, and follows the heading to the counter. */

@@ -1,9 +1,10 @@
 /** The numbered trail of a write, a read or an expiry. With it, a still explains as much as the motion. */
-import { entryId, type LegKind } from "../../../../engine/index.ts";
+import { entryId, type Leg, type LegKind } from "../../../../engine/index.ts";
+import { runsRaft } from "../../../shared/view/facts.ts";
 import { changesLeader, currentStep, ofKind, type StepName } from "../model/chain.ts";
 import { type Hop, hopOf } from "../model/hops.ts";
 import { along, endOf, lengthOf, nearestOn, type Path, type Point, upTo } from "../marks/geometry.ts";
-import { routeOf } from "./hop-routes.ts";
+import { copyBreakOf, routeOf } from "./hop-routes.ts";
 import { countOf, laneAt } from "./routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 
@@ -56,7 +57,10 @@ export function trailOf(scene: SceneContent): Trail | null {
     const legs = ofKind(chain.legs, ...(LEGS[step.name] ?? [])).filter(({ start }) => start <= view.at);
     // A copy may be sent again, and only its last try counts.
     const latest = legs.filter((leg) => legs.findLast(({ kind, to }) => kind === leg.kind && to === leg.to) === leg);
-    const drawn = latest.flatMap((leg) => lineOf(scene, hopOf(leg, view), strength) ?? []);
+    const isLost = step.name === "copies" && step.state === "failed" && runsRaft(view);
+    const drawn = (isLost ? toNewerLeader(scene, latest) : latest).flatMap(
+      (leg) => lineOf(scene, hopOf(leg, view), strength) ?? [],
+    );
     // A copy that is lost while another gets through would only be noise.
     const arrived = drawn.filter(({ id }) => latest.some((leg) => leg.id === id && leg.stop === undefined));
     const shortest = drawn.toSorted((a, b) => lengthOf(a.path) - lengthOf(b.path)).slice(0, 1);
@@ -68,15 +72,29 @@ export function trailOf(scene: SceneContent): Trail | null {
   return { id: chain.id, lines, numbers };
 }
 
+/** An entry is lost because a later leader lacks it, so only the copy that was meant for that member explains the loss. */
+function toNewerLeader({ chain, view }: SceneContent, copies: readonly Leg[]): Leg[] {
+  const wins = view.candidacies.filter(
+    ({ outcome, pre, term }) => outcome === "won" && !pre && term > (chain?.entry?.term ?? 0),
+  );
+  return wins.flatMap(({ candidate }) => copies.filter(({ to }) => to === candidate)).slice(-1);
+}
+
 function lineOf(scene: SceneContent, hop: Hop, strength: Strength): TrailLine | null {
   const route = routeOf(scene, hop);
   // On a ring, the way from a disc to its log would look like a link.
   if (route === null || (scene.layout.lines ? hop.kind === "propose" : isOutOfSight(scene, hop))) return null;
   const { id, stop, kind } = hop;
   const line = { id, strength, hasChannel: ["copy", "notify", "unblock", "reply"].includes(kind) };
-  if (stop !== undefined && route.breakAt !== undefined)
-    return { ...line, path: upTo(route.path, nearestOn(route.path, route.breakAt).length), arrows: [] };
-  return { ...line, path: route.path, arrows: arrowsOf(scene, hop, route.path) };
+  const endingAt = (point: Point): Path => upTo(route.path, nearestOn(route.path, point).length);
+  if (stop !== undefined && route.breakAt !== undefined) return { ...line, path: endingAt(route.breakAt), arrows: [] };
+  // A copy that waits at a paused member has got there, and helps as long as its entry can still commit.
+  const isMissed =
+    stop?.why === "lost" || stop?.why === "held" || (strength === "failed" && scene.chain?.entry?.stage === "lost");
+  if (kind !== "copy" || !isMissed) return { ...line, path: route.path, arrows: arrowsOf(scene, hop, route.path) };
+  const path = endingAt(copyBreakOf(scene, hop, route));
+  // No sign of a cut stands at its end. On a ring, only an arrowhead then tells which way it went.
+  return { ...line, path, arrows: scene.layout.lines ? [lengthOf(path)] : [] };
 }
 
 function isOutOfSight({ first, layout }: SceneContent, { from, to }: Hop): boolean {

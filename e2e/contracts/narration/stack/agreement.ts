@@ -150,7 +150,9 @@ function counts({ shown: { members, chain }, truth }: Moment): Claim[] {
     }
     const isOwn = truth.leader === member && count.what[0] !== "committed";
     const index = isOwn ? (chain?.entry?.index ?? 0) : member.commit + Number(count.what[0] === "stuck");
-    const confirmed = member.progress.filter((one) => (one.id === id ? member.durable : one.match) >= index).length;
+    const confirmed = member.progress.filter(
+      (one) => (one.id === id ? member.durable : one.match) >= index && truth.shareEntry(id, one.id, index),
+    ).length;
     return [[text, shown === confirmed]];
   });
 }

@@ -75,6 +75,11 @@ export class RaftRecord {
     return entry !== undefined && this.committed[entry.index]?.term === entry.term;
   }
 
+  /** Whether the two members' logs have the same entry at this index. */
+  shareEntry(a: string, b: string, index: number): boolean {
+    return this.logs.get(a)?.[index]?.term === this.logs.get(b)?.[index]?.term;
+  }
+
   messages(test: (sent: Sent) => boolean): Sent[] {
     return [...this.sent.values()].filter(test);
   }

@@ -12,10 +12,12 @@ import {
   type ProcessId,
   reachedBy,
   SECOND,
+  tablesOf,
 } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { languageOf } from "../../../../i18n/language.ts";
 import { formatSpan } from "../../../../i18n/span.ts";
+import { cellAt } from "../../../../shared/view/entries.ts";
 import { clusterOf, confOf, confPlaceOf, lacksQuorum } from "../../../../shared/view/facts.ts";
 import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -113,6 +115,16 @@ function figureOf(has: number, of: number, lang: Lang): Wordings {
   return [PICTURE_MESSAGES[lang].count(has, of), `${has}/${of}`, String(has)];
 }
 
+/** A leader does not hear that a copy has since been overwritten by a newer leader, or wiped. */
+function hasLostCopy(view: Mirror, voter: ProcessId, leader: ProcessId, index: number): boolean {
+  const log = view.logs.get(voter);
+  const term = cellAt(view.logs.get(leader), index)?.term;
+  if (log === undefined || term === undefined) return false;
+  // A snapshot has only committed entries.
+  if (index < log.firstIndex) return tablesOf(view)?.entries?.get(entryId({ index, term }))?.stage === "lost";
+  return cellAt(log, index)?.term !== term;
+}
+
 /** A leader counts the copies that it has heard of. A follower's log has a copy a moment before that. */
 function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: Lang): Count | null {
   const { id, role, liveness, commit, lastIndex, durable, progress, term } = leader;
@@ -122,7 +134,10 @@ function copiesOf(view: Mirror, leader: MemberView, chain: Chain | null, lang: L
   const halves = halvesOf((view.status.leader !== id && leader.conf) || confOf(view));
   const voters = [...new Set(halves.flat())];
   const heardOf = (index: number, among: readonly ProcessId[] = voters): number =>
-    among.filter((voter) => (voter === id ? durable : (progress?.[voter]?.match ?? 0)) >= index).length;
+    among.filter(
+      (voter) =>
+        (voter === id ? durable : (progress?.[voter]?.match ?? 0)) >= index && !hasLostCopy(view, voter, id, index),
+    ).length;
   const count = (has: number, what: Wordings, tone: Tone = "neutral"): Count => ({
     figure: figureOf(has, voters.length, lang),
     what,

@@ -22,7 +22,7 @@ import { ROOM } from "../shown.ts";
 import { registerFault } from "./faults.ts";
 import { CARD_RULES, HEADLINE_RULES, NOTE_RULES } from "./rules.ts";
 import { reasonsIn, votingClaims } from "./reasons.ts";
-import { stepClaims } from "./steps.ts";
+import { copyLines, stepClaims } from "./steps.ts";
 import { isMajority, lastIndexOf, nameOf, RegisterTruth, votersOf } from "./truth.ts";
 
 const textsIn = (marks: readonly Mark[]): string[] =>
@@ -184,7 +184,8 @@ function counts({ members, chain }: RegisterShown, truth: RegisterTruth): Claim[
     const isCounted = (voter: string): boolean =>
       what === "votes"
         ? votes.some(([one, isGranted]) => one === voter && isGranted)
-        : (voter === id ? durable : (progress.find((one) => one.id === voter)?.match ?? 0)) >= index;
+        : (voter === id ? durable : (progress.find((one) => one.id === voter)?.match ?? 0)) >= index &&
+          truth.shareEntry(id, voter, index);
     const figure = `${votersOf(conf).filter(isCounted).length} of ${votersOf(conf).length}`;
     return [
       [
@@ -201,7 +202,7 @@ function registerClaims({ shown, truth }: Moment<RegisterTruth, RegisterShown>):
   if (view.violation === null)
     return [
       ...own,
-      ...[sentences, votingClaims, tokens, cells, indexes, counts].flatMap((check) => check(shown, truth)),
+      ...[sentences, votingClaims, tokens, cells, indexes, counts, copyLines].flatMap((check) => check(shown, truth)),
     ];
   // Once an invariant is violated, an index and a term no longer identify an entry.
   const isAlarm = title === "Invariant violated." && detail === describeViolation(languageOf("en"), view.violation);

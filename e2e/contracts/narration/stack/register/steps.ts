@@ -1,4 +1,8 @@
 /** The steps of the register's writes, reads and membership changes. */
+import { REPLICATION_MESSAGES } from "../../../../../app/views/picture/systems/raft/step-text.ts";
+import { distance, endOf } from "../../../../../app/views/picture/marks/geometry.ts";
+import type { SceneContent } from "../../../../../app/views/picture/scene-content.ts";
+import { trailOf } from "../../../../../app/views/picture/scene/trail-model.ts";
 import { entryId, type Leg } from "../../../../../engine/index.ts";
 import type { Claim } from "../agreement.ts";
 import { leavesAt } from "../raft-record.ts";
@@ -90,3 +94,25 @@ const RULES = withRaftSteps<Progress>({
 
 export const stepClaims = ({ steps, chain }: Pick<Shown, "steps" | "chain">, truth: RegisterTruth): Claim[] =>
   judgeSteps(steps, progressOf(truth, chain?.legs[0]), RULES);
+
+/** A copy's line reaches its follower only if the copy can, and the line of a lost entry heads for a newer leader. */
+export function copyLines(shown: SceneContent & Pick<Shown, "steps">, truth: RegisterTruth): Claim[] {
+  const { chain, layout, steps, view } = shown;
+  const isLost = steps.some(({ text }) => text === REPLICATION_MESSAGES.en.lost);
+  return (trailOf(shown)?.lines ?? []).flatMap(({ id, path, strength }): Claim[] => {
+    const { kind, from, to = "", start = 0 } = chain?.legs.find((leg) => leg.id === id) ?? {};
+    if (kind !== "copy" || strength !== "failed") return [];
+    const disc = layout.lanes[view.memberIds.findIndex((one) => one === to)]!.disc;
+    const reaches = distance(endOf(path), disc) <= layout.radius;
+    const copies = truth.messages((one) => one.from === from && one.to === to && leavesAt(one, start));
+    const isNewerLeader = truth.traced.some(
+      ({ process, event }) =>
+        process === to && event.type === "role-changed" && event.role === "leader" && event.term > chain!.entry!.term,
+    );
+    const hasGotThere = !isLost && (truth.paused.has(to) || copies.some(({ deliveredAt }) => deliveredAt));
+    return [
+      [`the line of the failed copy to ${to} ${reaches ? "reaches it" : "ends early"}`, !reaches || hasGotThere],
+      [`the line of the failed copy heads for ${to}`, !isLost || isNewerLeader],
+    ];
+  });
+}
