@@ -99,12 +99,13 @@ export class ScriptedRun {
   view = EMPTY_MIRROR;
   readonly origin: number;
 
-  /** @param settings such as `run servers=5 program=etcd-txn-watch`, or `run etcd services=off` */
+  /** @param settings such as `run servers=5 program=etcd-txn-watch`, or `run etcd services=off clients=3` */
   constructor(settings: string) {
     const lab = labWith(settings.split(" "));
     const isSandbox = settings.startsWith("run etcd");
+    const etcd = specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7);
     this.spec = isSandbox
-      ? specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7)
+      ? { ...etcd, config: { ...etcd.config, clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0) } }
       : { seed: Number(/seed=(\d+)/.exec(settings)?.[1] ?? 1), config: labRunConfig(lab) };
     if (settings.startsWith("run raft")) this.spec = raftSpec(settings);
     this.origin = this.spec.config.lab?.warmUp ?? 0;

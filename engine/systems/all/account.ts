@@ -10,7 +10,7 @@ import type { Delta, SimulationView } from "../../trace/view.ts";
 type Source = Pick<SimulationView, "members" | "clients" | "spans" | "scenes" | keyof PartsShown>;
 
 /** The name that the page shows for a process. Numbered clients are named by letters, and the others by their ids. */
-export function nameOf({ etcd, lab }: PartsShown, id: ProcessId): string {
+export function nameOf({ etcd, lab }: Pick<PartsShown, "etcd"> & Partial<PartsShown>, id: ProcessId): string {
   if (id === lab?.resource?.id) return lab.resource.counter ? "counter" : "file";
   const name = etcd === null ? id : etcdClientName(etcd, id);
   return name === id && /^c\d+$/.test(id) ? clientName(id) : name;

@@ -1,4 +1,4 @@
-import { etcdClientName, type EtcdView } from "../../../../engine/index.ts";
+import { nameOf, type EtcdView } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { keyFace } from "../../picture/faces/key.ts";
@@ -51,7 +51,7 @@ export default function QueueCards({ view, etcd }: { readonly view: Mirror; read
                     key={key.id}
                     face={keyFace(
                       { view, language, ruler },
-                      keyContent(key, view.at, lang, (id) => etcdClientName(etcd, id)),
+                      keyContent(key, view.at, lang, (id) => nameOf(view, id)),
                       boxAt(place),
                     )}
                     lang={lang}

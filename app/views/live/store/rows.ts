@@ -1,7 +1,7 @@
 /** Chooses the rows that the store shows. */
 import {
   watchCovers,
-  etcdClientName,
+  nameOf,
   type EtcdView,
   KEYS_SEARCHED,
   KEYS_SHOWN,
@@ -32,8 +32,7 @@ const modRevision = ({ changes }: KeyView): number => changes.at(-1)?.revision ?
 
 /** The most recently changed keys whose name, lease id or lease holder contains `query`. An exact match is always shown. */
 export function keyRows(etcd: EtcdView, query: string): KeyRows {
-  const holder = (lease: LeaseView | undefined): string =>
-    lease?.grantedTo ? etcdClientName(etcd, lease.grantedTo) : "";
+  const holder = (lease: LeaseView | undefined): string => (lease?.grantedTo ? nameOf({ etcd }, lease.grantedTo) : "");
   const leaseMatches = (id: string): boolean => {
     const lease = etcd.leases.get(id);
     return lease !== undefined && (id.endsWith(query) || holder(lease).includes(query));
@@ -107,8 +106,7 @@ export function watchRows(etcd: EtcdView, query: string): { rows: WatchView[]; h
   }
   const matches = rows
     .filter(
-      ({ target, client }) =>
-        `${target}\n${etcdClientName(etcd, client)}`.includes(query) || watchCovers(target, query),
+      ({ target, client }) => `${target}\n${nameOf({ etcd }, client)}`.includes(query) || watchCovers(target, query),
     )
     .sort((a, b) => Number(a.state === "cancelled") - Number(b.state === "cancelled"));
   return { rows: matches.slice(0, WATCH_ROWS_MAX), hidden: Math.max(0, matches.length - WATCH_ROWS_MAX) };

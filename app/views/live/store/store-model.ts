@@ -1,11 +1,5 @@
 /** Adds what only a live run knows to the store's leases and watches: their clients, and the faults of those. */
-import {
-  etcdClientName,
-  type EtcdView,
-  type LeaseView,
-  type ProcessId,
-  type WatchView,
-} from "../../../../engine/index.ts";
+import { nameOf, type EtcdView, type LeaseView, type ProcessId, type WatchView } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { LeaseState } from "../../stage/store/rows.ts";
@@ -58,9 +52,9 @@ function relativeKey(key: string, target: string): string {
   return target.endsWith("/*") && key.startsWith(prefix) && key !== prefix ? key.slice(prefix.length) : key;
 }
 
-function clientOf(client: ProcessId | null, { view, etcd, lang }: Source) {
+function clientOf(client: ProcessId | null, { view, lang }: Source) {
   const messages = STORE_MESSAGES[lang];
   const fault = faultOf(view, client);
-  const name = client === null ? messages.unknownClient : etcdClientName(etcd, client);
+  const name = client === null ? messages.unknownClient : nameOf(view, client);
   return { client, name, fault: fault && messages.fault[fault] };
 }

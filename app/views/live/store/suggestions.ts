@@ -1,12 +1,5 @@
 /** Derives the "Try next" actions from the store. Each kind keeps its position, so that the buttons do not move. */
-import {
-  type Command,
-  etcdClientName,
-  type EtcdView,
-  isDown,
-  isTerminal,
-  SERVICE_TO_CRASH,
-} from "../../../../engine/index.ts";
+import { type Command, nameOf, type EtcdView, isDown, isTerminal, SERVICE_TO_CRASH } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clickOn, commandFor } from "../../stage/faults.ts";
 import { isSimulatedClient } from "../../stage/store/clients.ts";
@@ -46,7 +39,7 @@ function aboutLeases(view: Mirror, etcd: EtcdView, labels: Labels): Suggestion {
   if (own !== undefined) return { kind, label: labels.attach, action: `put /sessions/me online --lease=${own.id}` };
   const lease = expiringLeases(view).find(({ state }) => state === "alive");
   if (lease?.grantedTo)
-    return { kind, label: labels.renew(etcdClientName(etcd, lease.grantedTo)), action: renewLine(lease.id) };
+    return { kind, label: labels.renew(nameOf(view, lease.grantedTo)), action: renewLine(lease.id) };
   return { kind, label: labels.grant(TTL), action: `lease grant ${TTL}` };
 }
 

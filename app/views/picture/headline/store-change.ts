@@ -1,6 +1,6 @@
 /** Words the latest news: a change of the store, with the watchers that have heard of it, or a terminal's command. */
 import {
-  etcdClientName,
+  nameOf,
   type EtcdView,
   isTerminal,
   type Micros,
@@ -42,7 +42,7 @@ export function commandNews(etcd: EtcdView, { lang }: Language): Change | null {
     const request = [...etcd.requests.values()].findLast(({ client }) => client === id);
     const say = busy ? messages.running : command.hasFailed ? messages.failed : messages.ran;
     return {
-      title: say(etcdClientName(etcd, id), escaped(shorten(command.text, REQUEST_QUOTED_MAX))),
+      title: say(nameOf({ etcd }, id), escaped(shorten(command.text, REQUEST_QUOTED_MAX))),
       detail: messages.idle(etcd.revision),
       at: Math.max(command.at, request?.sentAt ?? 0),
       // The queue says more about a command that waits in it.
@@ -61,10 +61,10 @@ function notifiedText(revision: number | null, etcd: EtcdView, { lang, list }: L
   const watches = [...etcd.watches.values()].filter(({ delivered }) =>
     delivered.some((one) => one.revision === revision),
   );
-  const names = [...new Set(watches.map(({ client }) => etcdClientName(etcd, client)))];
+  const names = [...new Set(watches.map(({ client }) => nameOf({ etcd }, client)))];
   return names.length === 0 || names.length > WATCHERS_NAMED ? "" : STORE_NEWS[lang].notified(list(names));
 }
 
-export function ownerName(etcd: EtcdView, client: ProcessId | null, { lang }: Language): string {
-  return client === null ? STORE_NEWS[lang].unknownOwner : etcdClientName(etcd, client);
+export function ownerName(view: Mirror, client: ProcessId | null, { lang }: Language): string {
+  return client === null ? STORE_NEWS[lang].unknownOwner : nameOf(view, client);
 }

@@ -71,11 +71,11 @@ export function freshChange(facts: StoreFacts): Headline | null {
 
 export const terminalQueue = ({ etcd, language }: StoreFacts): Headline | null => queueNews(etcd, language);
 
-export function comingExpiry({ view, etcd, language }: StoreFacts): Headline | null {
+export function comingExpiry({ view, language }: StoreFacts): Headline | null {
   const messages = STORE_NEWS[language.lang];
   const [lease] = expiringLeases(view);
   if (lease === undefined) return null;
-  const name = ownerName(etcd, lease.grantedTo, language);
+  const name = ownerName(view, lease.grantedTo, language);
   const left = timeLeft(lease, view.at) ?? 0;
   if (left === 0) return { title: messages.expiring(name), detail: messages.revoking };
   const fault = faultOf(view, lease.grantedTo);

@@ -1,5 +1,5 @@
 /** The headline of the steps that are shown in a run without lock clients. */
-import { etcdClientName, type RequestView } from "../../../../engine/index.ts";
+import { nameOf, type RequestView } from "../../../../engine/index.ts";
 import { isAboutStore } from "../../../../engine/api/narrator.ts";
 import { shorten } from "../../../shared/shorten.ts";
 import { type Chain, currentStep, isApplied } from "../model/chain.ts";
@@ -13,7 +13,7 @@ import { STORE_NEWS } from "./store-messages.ts";
 import { failedComparison, type StoreFacts } from "./store-rules.ts";
 
 export function aboutSteps(facts: StoreFacts): Headline | null {
-  const { view, etcd, language, chain, election } = facts;
+  const { view, language, chain, election } = facts;
   if (chain === null) return null;
   if (chain.kind === "election") return election;
   if (chain.kind === "catch-up") return catchingUp(facts);
@@ -24,7 +24,7 @@ export function aboutSteps(facts: StoreFacts): Headline | null {
   if (effect !== null) return effect;
   if (chain.kind !== "expiry") return request === undefined ? null : aboutRequest(facts, chain, request);
   const { expiring, revoking } = STORE_NEWS[language.lang];
-  return { title: expiring(ownerName(etcd, ownerOf(chain, view), language)), detail: revoking };
+  return { title: expiring(ownerName(view, ownerOf(chain, view), language)), detail: revoking };
 }
 
 /** Null until the entry is applied, and if it has changed no key and ended no lease. */
@@ -47,12 +47,12 @@ function effectOf({ view, etcd, language }: StoreFacts, chain: Chain): Headline 
   return queue !== null && queue.at >= note.at ? queue : changeOf(note, view, etcd, language);
 }
 
-function aboutRequest({ view, etcd, language }: StoreFacts, chain: Chain, request: RequestView): Headline {
+function aboutRequest({ view, language }: StoreFacts, chain: Chain, request: RequestView): Headline {
   const messages = STORE_NEWS[language.lang];
   const { kind, steps } = chain;
   const entry = entryOf(view, chain);
   const step = currentStep(chain);
-  const who = etcdClientName(etcd, request.client);
+  const who = nameOf(view, request.client);
   const what = shorten(request.label, REQUEST_QUOTED_MAX);
   const isLinearizable = steps.some(({ name }) => name === "confirms");
   const detail = messages.ways[kind === "write" ? "write" : isLinearizable ? "linearizable" : "local"];

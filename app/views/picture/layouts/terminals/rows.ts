@@ -1,5 +1,5 @@
 /** The store as a list: the keys in their order, the terminals' queues, and the leases and watches that have no key. */
-import { etcdClientName, type EtcdView, isTerminal, type KeyView, watchCovers } from "../../../../../engine/index.ts";
+import { nameOf, type EtcdView, isTerminal, type KeyView, watchCovers } from "../../../../../engine/index.ts";
 import { currentStep, isApplied, isDeletion } from "../../model/chain.ts";
 import { leaseModel } from "../../systems/etcd/keys.ts";
 import { latestLeader, storeOf } from "../../systems/etcd/member-store.ts";
@@ -53,7 +53,7 @@ export function keyListOf(source: Source, options: ListOptions = {}): KeyList {
     { is: "queue", id: queueName(queue, language.lang) },
     ...queueCards(queue, view, store, language.lang).map(({ id, owner, rank, holds, isOrphan }): Row => {
       const standing = isOrphan ? PICTURE_MESSAGES[language.lang].orphaned[0] : rank;
-      const remark = [owner && etcdClientName(store, owner), standing].filter(Boolean).join(": ");
+      const remark = [owner && nameOf(view, owner), standing].filter(Boolean).join(": ");
       return { is: "key", id, remark, holds };
     }),
   ]);
@@ -141,13 +141,13 @@ export function rowContent(row: Row, { keys }: KeyList, { view, model, language 
   const lease = leaseId === null ? null : leaseModel(leaseId, store.leases.get(leaseId), latestLeader(view) !== null);
   const isWatchable = is !== "lease" && is !== "queue" && is !== "hint";
   const watches = activeWatches(store).filter(({ target }) => isWatchable && watchCovers(target, id));
-  const watchers = [...new Set(watches.map(({ client }) => etcdClientName(store, client)))].join(", ");
+  const watchers = [...new Set(watches.map(({ client }) => nameOf(view, client)))].join(", ");
   const name = is === "lease" ? messages.lease(id) : is === "hint" ? messages.landsHere : id;
   const remarks: Partial<Record<Row["is"], string>> = {
     coming: messages.coming,
     deleted: messages.deleted,
     watch: messages.unmatched,
-    lease: messages.keyless(owner ? etcdClientName(store, owner) : "?"),
+    lease: messages.keyless(owner ? nameOf(view, owner) : "?"),
   };
   const shown = remark === undefined ? (remarks[is] ?? value) : [remark, value].filter(Boolean).join(" · ");
   const facts = [

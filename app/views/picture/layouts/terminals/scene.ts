@@ -1,7 +1,7 @@
 /** One moment of a run without lock clients: terminals in the cards' places, and chips for the other clients. */
 import {
   type ConsoleView,
-  etcdClientName,
+  nameOf,
   type EtcdView,
   isTerminal,
   type ProcessId,
@@ -175,7 +175,7 @@ function terminalContent(
   };
   return {
     id,
-    name: etcdClientName(etcd, id),
+    name: nameOf(view, id),
     fault: faultText(view, id, language.lang),
     box,
     terminal,
@@ -193,7 +193,7 @@ function chipsOf(
   const head = layout.heads.clients;
   const widthFor = (text: string): number => Math.min(CHIP.most, ruler.roomFor(text, CHIP_TYPE) + CHIP.padding);
   const spanOf = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + widthFor(text) + CHIP.gap, 0);
-  const names = ids.map((id) => etcdClientName(etcd, id));
+  const names = ids.map((id) => nameOf(view, id));
   const textsFor = (count: number): string[] =>
     count === ids.length ? names : [...names.slice(0, count), `+${ids.length - count}`];
   let count = Math.min(ids.length, Math.floor(head.width / CHIP.padding));
@@ -204,7 +204,7 @@ function chipsOf(
     const x = head.width + CHIP.gap - spanOf(texts.slice(place));
     return {
       id,
-      name: etcdClientName(etcd, id),
+      name: nameOf(view, id),
       kind: isTerminal(etcd, id) ? "terminal" : isSimulatedClient(etcd, id) ? "service" : "program",
       fault: faultText(view, id, lang),
       box: { x, y: head.y, width: widthFor(texts[place] ?? ""), height: CHIP.height },

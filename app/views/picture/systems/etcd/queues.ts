@@ -1,5 +1,5 @@
 /** The queues that `etcdctl lock` and `etcdctl elect` have joined. */
-import { type ClaimView, etcdClientName, type EtcdView, isTerminal, type Micros } from "../../../../../engine/index.ts";
+import { type ClaimView, nameOf, type EtcdView, isTerminal, type Micros } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
@@ -107,7 +107,7 @@ export function queueCards({ lock, claims, isElection }: Queue, view: Mirror, st
     isBehind: store.revision !== view.etcd?.revision,
     hasLeader: latestLeader(view) !== null,
   };
-  return keyModels(facts, { lang, lock, keys: [], nameOf: (id) => etcdClientName(store, id) }).map((card) =>
+  return keyModels(facts, { lang, lock, keys: [], nameOf: (id) => nameOf(view, id) }).map((card) =>
     card.holds && isElection ? { ...card, rank: MESSAGES[lang].leader } : card,
   );
 }
