@@ -19,6 +19,7 @@ import { accountFor } from "../../shared/view/facts.ts";
 import { readRunState } from "../store/run-state.ts";
 import { LivePlayer } from "./live-player.ts";
 import { focusOn } from "./stack.ts";
+import { shownTimeOf } from "./lab-run.ts";
 import { startLab } from "./start-lab.ts";
 import { startRun } from "./start.ts";
 
@@ -409,6 +410,15 @@ describe("the endless queue in the whole stack", () => {
     await startLab(player, { ...state().spec.config.lab!, servers: 5 });
     expect([state().speed, state().playing, state().view.at - originOf(state())]).toEqual(["auto", true, 0]);
     expect(state().view.status.leader).not.toBeNull();
+  });
+
+  it("shows no time before 0 while another lab's servers warm up", async () => {
+    const { state, player } = await open(QUEUE);
+    const times = new Set<number>();
+    const unsubscribe = player.subscribe(() => times.add(shownTimeOf(state()) - originOf(state())));
+    await startLab(player, { ...state().spec.config.lab!, servers: 5 });
+    unsubscribe();
+    expect(Math.min(...times)).toBe(0);
   });
 
   it("has links that keep what was followed, and whose store was shown", async () => {

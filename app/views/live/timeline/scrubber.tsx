@@ -4,6 +4,7 @@ import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useMe
 import { type Micros, MS } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
+import { earliestOf } from "../../../playback/live/lab-run.ts";
 import { usePlayer, useRunId, useRunState } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { inPast, originOf } from "../../../playback/store/selectors.ts";
@@ -45,15 +46,15 @@ export function Scrubber({ className, label, children }: Props) {
   const slider = useRef<HTMLDivElement>(null);
   const origin = useRunState(originOf);
   // A story's warm-up is shown only if the user has stepped back into it.
-  const from = useRunState(({ view }) => (view.at < origin ? 0 : origin));
+  const from = useRunState((state) => (state.view.at < origin ? earliestOf(state) : origin));
   const span = useRunState(({ headAt }) => spanFor(headAt - from));
   const past = useRunState(inPast);
   const { width = 0, height = 0 } = size ?? {};
   const x = useMemo(() => scaleLinear([from, from + span], [0, width]).clamp(true), [from, span, width]);
 
   useEffect(() => {
-    const announce = throttle(ANNOUNCE_MS, (now: number) => {
-      const { headAt } = readRunState(runId);
+    const announce = throttle(ANNOUNCE_MS, (at: number) => {
+      const [now, headAt] = [Math.max(from, at), Math.max(from, readRunState(runId).headAt)];
       if (slider.current === null) return;
       const [position, positionMax] = [Math.round((now - from) / MS), Math.round((Math.max(now, headAt) - from) / MS)];
       const value = messages.timelineValue(seconds(now - origin), seconds(headAt - origin));

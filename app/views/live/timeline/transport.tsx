@@ -2,6 +2,7 @@ import { useEffect, useRef } from "react";
 import { SECOND } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
+import { shownTimeOf } from "../../../playback/live/lab-run.ts";
 import { stepBy } from "../../../playback/live/line-steps.ts";
 import { onRefresh } from "../../../playback/live/refresh.ts";
 import { runAgain } from "../../../playback/live/run-again.ts";
@@ -128,7 +129,7 @@ function Clock() {
   // During playback the time changes together with the page's other text, so that both share one layout.
   useEffect(() => {
     const write = (): void => {
-      const { at } = readRunState(player.runId).view;
+      const at = shownTimeOf(readRunState(player.runId));
       if (shown.current !== null) writeText(shown.current, language.number((at - origin) / SECOND, 3));
     };
     write();
