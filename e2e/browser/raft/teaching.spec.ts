@@ -36,9 +36,13 @@ for (const members of [3, 5]) {
     test.slow();
     const leader = await open(page, `members=${members}`);
     await page.keyboard.press("w");
+    const announced = page.locator("[data-announcements]");
+    await expect(announced).toContainText("“x=1” is committed.", PLAYED);
     await button(page, "More controls").click();
     await button(page, "Crash before the copy").click();
     await expect(page.getByText(`Staged: ${leader} appends “x=1”`)).toBeVisible();
+    // A retry would wait until the next announcement has replaced it.
+    expect(await announced.textContent()).not.toContain("is committed");
     await expect(button(page, "Play")).toBeVisible(PLAYED);
     await expect(page.locator("[data-entry]", { hasText: "x=1" })).toHaveCount(1);
     await expect(written(page, leader)).toHaveCount(1);

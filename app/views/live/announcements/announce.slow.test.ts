@@ -8,7 +8,8 @@ import { applyDelta } from "../../../shared/view/mirror.ts";
 import { stated } from "../../picture/headline/stated.ts";
 import { ScriptedRun } from "../../picture/testing.ts";
 import { drawnSystemOf } from "../../picture/by-system.ts";
-import { announce, type Heard } from "./announce.ts";
+import { latestWrite, stageLostWrite } from "../stack/staged/lost-write.ts";
+import { announce, type Heard, isUndone } from "./announce.ts";
 import { hasNumber, sentencesOf } from "./sentences.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
@@ -144,4 +145,16 @@ it.each([
   ["api-3 sends x=1 to n2.", false],
 ])("“%s” has a number: %s", (sentence, expected) => {
   expect(hasNumber(sentence)).toBe(expected);
+});
+
+it("a commit is withdrawn when its write is staged to be lost, and when another run begins", async () => {
+  const scripted = await ScriptedRun.of(`${RAFT}; write x=1; at 2`);
+  const now = (): RunState => ({ ...emptyRunState("announce"), spec: scripted.spec, view: scripted.view });
+  const committed = now();
+  await scripted.do("at 3");
+  expect(isUndone(committed, now())).toBe(false);
+  expect(isUndone(committed, { ...now(), spec: { ...scripted.spec, seed: 2 } })).toBe(true);
+  await stageLostWrite(scripted.player, latestWrite(scripted.run.commands, scripted.view.at)!);
+  expect(isUndone(committed, { ...now(), frozen: committed.view })).toBe(false);
+  expect(isUndone(committed, now())).toBe(true);
 });

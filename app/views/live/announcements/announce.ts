@@ -66,6 +66,11 @@ export function announce(heard: Heard | undefined, now: Moment, language: Langua
   };
 }
 
+/** Whether the run has gone back, or been replaced, since something was announced. That may then never happen. */
+export function isUndone(announcedIn: RunState, { spec, view, frozen }: RunState): boolean {
+  return spec !== announcedIn.spec || isBefore(frozen ?? view, announcedIn.view);
+}
+
 /** What a run has done before it is first seen is no news, unless the user has caused it. */
 function startOf(moment: Moment): Heard {
   const [firstAction = Infinity] = moment.state.actionTimes;

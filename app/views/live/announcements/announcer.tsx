@@ -5,15 +5,22 @@ import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { isSteppedByLines } from "../../../playback/live/line-steps.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { readRunState } from "../../../playback/store/run-state.ts";
+import { readRunState, type RunState } from "../../../playback/store/run-state.ts";
 import { useStepNote } from "../debugger/step-note.ts";
-import { announce, type Heard, type Moment } from "./announce.ts";
+import { announce, type Heard, isUndone, type Moment } from "./announce.ts";
 
 /** A browser passes on only the last of several quick changes, so the news of a playing run is collected for this long. */
 const COLLECTED_MS = 500;
 
 /** This outlives the component, so that a switch between two views of a run repeats nothing. */
 const heardFrom = new WeakMap<LivePlayback, Heard>();
+
+interface Latest {
+  readonly serial: number;
+  readonly text: string;
+  /** The run when the text was announced. */
+  readonly state?: RunState;
+}
 
 export default function Announcer({ headline }: Pick<Moment, "headline">) {
   const player = usePlayer();
@@ -23,7 +30,10 @@ export default function Announcer({ headline }: Pick<Moment, "headline">) {
   const playing = useRunState((state) => state.playing);
   const lastStep = useRunState((state) => state.lastStep);
   const clientStep = useStepNote();
-  const [latest, setLatest] = useState({ serial: 0, text: "" });
+  const [latest, setLatest] = useState<Latest>({ serial: 0, text: "" });
+  // A reader can come back to the region, so it must not keep what is no longer true.
+  const isOutdated = useRunState((state) => latest.state !== undefined && isUndone(latest.state, state));
+  if (isOutdated) setLatest({ serial: latest.serial, text: "" });
 
   const update = useEffectEvent((): void => {
     const state = readRunState(player.runId);
@@ -33,7 +43,7 @@ export default function Announcer({ headline }: Pick<Moment, "headline">) {
     const moment = { state, view, headline, clientStep, isInDebugger };
     const { text, heard } = announce(heardFrom.get(player), moment, language);
     heardFrom.set(player, heard);
-    if (text !== "") setLatest(({ serial }) => ({ serial: serial + 1, text }));
+    if (text !== "") setLatest(({ serial }) => ({ serial: serial + 1, text, state }));
   });
 
   useEffect(() => {
