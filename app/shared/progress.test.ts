@@ -39,6 +39,12 @@ it.each([
   expect(finishedSteps()).toEqual([step]);
 });
 
+it.each([[[]], [[1, null]], [["gone", {}]]])("the steps %j are not reported as added", async (finished) => {
+  stubStorage();
+  expect(await importProgress(new Blob([JSON.stringify({ progress: 1, finished })]), ["a"])).toBe("no-steps");
+  expect(finishedSteps()).toEqual([]);
+});
+
 it("a progress file carries the predictions, and only those of this course", async () => {
   stubStorage({ "lockstep.predictions": '{"a":true,"b":false,"gone":true,"c":"yes"}' });
   const file = progressFile();

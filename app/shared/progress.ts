@@ -45,7 +45,7 @@ export function progressFile(): Blob {
 export async function importProgress(
   file: Blob,
   course: readonly string[],
-): Promise<"imported" | "not-progress" | "not-unicode" | "no-storage"> {
+): Promise<"imported" | "no-steps" | "not-progress" | "not-unicode" | "no-storage"> {
   const { text, isValid } = decodeText(await bytesOf(file.slice(0, FILE_BYTES_MAX)));
   if (!isValid) return "not-unicode";
   try {
@@ -53,7 +53,8 @@ export async function importProgress(
     const { progress, finished, predictions } = content;
     if (progress !== 1 || !Array.isArray(finished)) return "not-progress";
     const steps = new Set((finished as string[]).map(stepOfStory).filter((id) => course.includes(id)));
-    return finishSteps(...steps) && savePredictions(predictionsIn(predictions, course)) ? "imported" : "no-storage";
+    if (!finishSteps(...steps) || !savePredictions(predictionsIn(predictions, course))) return "no-storage";
+    return steps.size > 0 ? "imported" : "no-steps";
   } catch {
     return "not-progress";
   }

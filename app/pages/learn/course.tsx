@@ -232,7 +232,7 @@ export function Progress({ steps }: Props) {
         <Bilingual render={({ ownChallenge }) => ownChallenge} />
       </a>
       <p role="status">
-        {(["imported", "not-progress", "not-unicode", "no-storage"] as const).map((result) => (
+        {(["imported", "no-steps", "not-progress", "not-unicode", "no-storage"] as const).map((result) => (
           <span key={result} data-result={result} hidden>
             <Bilingual render={({ progressResults }) => progressResults[result]} />
           </span>

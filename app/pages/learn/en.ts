@@ -76,6 +76,7 @@ export const EN = {
   importProgress: "Import progress",
   progressResults: {
     imported: "The file’s steps have been added.",
+    "no-steps": "The file has no finished step of this course.",
     "not-progress": "This is not a Lockstep progress file.",
     "not-unicode": "The file is neither UTF-8 nor UTF-16 with a byte order mark. Save a progress file as UTF-8.",
     "no-storage": "This browser does not let Lockstep store progress.",

@@ -25,6 +25,7 @@ export const ZH: typeof EN = {
   importProgress: "导入进度",
   progressResults: {
     imported: "已加入文件里完成的课程。",
+    "no-steps": "文件里没有本课程已完成的步骤。",
     "not-progress": "这不是 Lockstep 的进度文件。",
     "not-unicode": "文件既不是 UTF-8，也不是带字节顺序标记的 UTF-16。请把进度文件另存为 UTF-8。",
     "no-storage": "这个浏览器不允许 Lockstep 保存进度。",
