@@ -106,7 +106,9 @@ const EN = {
     forces: () => "A client enters without the lock, or removes another’s",
     skips: (name: string) => `${name} does not read, work() and write inside one critical section`,
     idle: () => "The lock is unused for over 2 s while a client waits",
-  } satisfies Record<Shortfall["why"], unknown>,
+  } satisfies Record<Exclude<Shortfall["why"], "long-ttl">, unknown>,
+  longTtl: (ttl: string, max: string) =>
+    `With this TTL, one crash blocks every client for ${ttl}, and at most ${max} is allowed. Is the unit right? EX and etcd’s leases take seconds, and PX takes milliseconds.`,
   line: (line: number, problem: string) => (line > 0 ? `Line ${line}: ${problem}` : problem),
 };
 
@@ -216,6 +218,8 @@ export const CHALLENGE_MESSAGES = defineMessages({
       skips: (name) => `${name} 没有在同一个临界区里完成读取、work() 和写入`,
       idle: () => "有客户端在等待，锁却闲置了 2 秒以上",
     },
+    longTtl: (ttl, max) =>
+      `按这个 TTL，一次宕机就会把所有客户端挡住 ${ttl}，而最多只允许 ${max}。单位写对了吗？EX 和 etcd 的租约以秒为单位，PX 以毫秒为单位。`,
     line: (line, problem) => (line > 0 ? `第 ${line} 行：${problem}` : problem),
   },
 });

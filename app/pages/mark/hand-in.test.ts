@@ -31,6 +31,15 @@ it.each<[string, object, RegExp]>([
   ["a field that no challenge link has", { challenge: "two-pods", mark: 10 }, /^none: .*mark/],
 ])("a link with %s", async (_, body, expected) => expect(outcomeOf(await linkTo(body))).toMatch(expected));
 
+it.each([
+  [undefined, 1, true],
+  [1, 1, true],
+  [2, 2, false],
+])("a repair with revision %s is judged by revision %d", async (revision, judged, isEarlier) => {
+  const link = await linkTo({ challenge: "no-expiry", answer: "", revision });
+  expect(readHandIn(link, valueOf(builtIn("no-expiry")))).toMatchObject({ judge: { revision: judged }, isEarlier });
+});
+
 it("tells a missing link from a truncated one", async () => {
   const link = await linkTo({ v: 1, seed: 1, padding: "a long run".repeat(9) });
   expect(outcomeOf("")).toBe("none: This row has no link.");
@@ -47,6 +56,7 @@ it.each([
   ["blind-release", '"fault":"partition"', '"fault":"none"', "altered"],
   ["blind-release", "sleep(200)", "sleep(100)", "altered"],
   ["blind-release", '"solution":[', '"solution":[1,', "accepted"],
+  ["blind-release", '"ttlMax":300', '"ttlMax":9000', "altered"],
   ["stop-in-time", '"ttl":15', '"ttl":16', "altered"],
 ])("a copy of %s in which %s becomes %s is %s", async (id, from, to, expected) => {
   const [file, text] = [CHALLENGE_FILES.get(id), JSON.stringify(CHALLENGE_FILES.get(id))];

@@ -11,6 +11,8 @@ import { builtIn, type Submission, submissionIn } from "../../shared/challenge/o
 import { MARK_MESSAGES } from "./messages.ts";
 
 export interface HandIn extends Submission {
+  /** Also set for every link that an earlier revision judges. */
+  readonly isEarlier: boolean;
   /** The link has this challenge with other rules. The teacher's rules judge it nevertheless. */
   readonly isAltered: boolean;
 }
@@ -34,9 +36,9 @@ function rulesOf(challenge: Challenge): unknown {
     const actions = challenge.actions.map((action) => [action.do, action.cost, action.choices]);
     return [goals, actions, challenge.plot, challenge.faults];
   }
-  const { subject } = challenge;
-  if ("program" in subject) return [goals, subject.program];
-  return [goals, subject.lab, subject.settings.map(({ choices }) => choices.map(({ lock }) => lock))];
+  const { subject, ttlMax } = challenge;
+  if ("program" in subject) return [goals, ttlMax, subject.program];
+  return [goals, ttlMax, subject.lab, subject.settings.map(({ choices }) => choices.map(({ lock }) => lock))];
 }
 
 export function readHandIn(link: string, current: NamedChallenge): HandIn | NoHandIn {
@@ -56,5 +58,7 @@ export function readHandIn(link: string, current: NamedChallenge): HandIn | NoHa
     return { reason: (lang) => MARK_MESSAGES[lang].another(localize(title, lang)), isForAnother: true };
   const submission = submissionIn(link, current);
   if (submission === null) return noAnswer;
-  return submission.ok ? { ...submission.value, isAltered } : unreadable(submission.problem);
+  if (!submission.ok) return unreadable(submission.problem);
+  const { judge, isEarlier } = submission.value;
+  return { ...submission.value, isEarlier: isEarlier || judge.revision !== current.revision, isAltered };
 }

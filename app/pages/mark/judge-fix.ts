@@ -1,9 +1,9 @@
 import { faultsToSearch, type FixChallenge, type Judgement, type Repair } from "../../../engine/api/challenge.ts";
-import { clientName } from "../../../engine/index.ts";
 import type { Untested } from "../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { localize } from "../../i18n/messages.ts";
 import { judgePass, prepareRepair, problemIn } from "../challenge/fix/check.ts";
+import { shortfallText } from "../challenge/fix/shortfall.ts";
 import { CHALLENGE_MESSAGES } from "../challenge/messages.ts";
 import type { Pass } from "../../views/report/pass.ts";
 import { Search } from "../failures/search.ts";
@@ -51,7 +51,7 @@ function reasonOf({ goals }: FixChallenge, judgement: Judgement | undefined, lan
   const messages = CHALLENGE_MESSAGES[lang];
   const { cells = [], shortfall } = judgement ?? {};
   const violated = goals.find((_, i) => cells[i]?.verdict === "violated");
-  if (shortfall && !violated) return messages.shortfalls[shortfall.why](clientName(shortfall.client ?? ""));
+  if (shortfall && !violated) return shortfallText(shortfall, lang);
   const missed = violated ?? goals.find((_, i) => cells[i]?.verdict !== "held");
   return missed ? MARK_MESSAGES[lang].missed(localize(missed.text, lang)) : messages.unsolved;
 }

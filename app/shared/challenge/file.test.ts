@@ -60,6 +60,7 @@ it.each<[id: string, path: string, value: unknown, named?: string]>([
   ["fencing-gap", "start.lock.params.ttl", "5s"],
   ["fencing-gap", "start.lock.clients", null],
   ["no-expiry", "program", "one string"],
+  ["no-expiry", "ttlMax", "5m"],
   ["no-expiry", "goals.0.fault", "fire"],
   ["stop-in-time", "settings.0.choices.1.lock.params.tll", 1],
   ["stop-in-time", "solution.2", 2],

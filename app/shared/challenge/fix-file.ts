@@ -30,6 +30,7 @@ const FileSchema = v.strictObject({
   ...TEXTS,
   kind: v.literal("fix"),
   goals: listOf(v.strictObject({ text: text(120), fault: v.picklist(FAULTS), property: v.picklist(PROPERTIES) }), 1, 6),
+  ttlMax: v.optional(integer(2, 604_800)),
   program: v.optional(Lines),
   lock: v.optional(Changes),
   settings: v.optional(

@@ -1,10 +1,11 @@
 /** Every "Fix it" challenge is solved by its solution, and by no wrong attempt or trick. */
-import { describe, expect, it } from "vitest";
+import { assert, describe, expect, it } from "vitest";
 import { faultsToSearch, type FixChallenge, judgeRepair, type Repair } from "../../../engine/api/challenge.ts";
 import { labOfText } from "../../../engine/guest/testing.ts";
 import type { LabTrialResult } from "../../../engine/api/fault-search.ts";
 import { searchOf } from "../../../engine/verify/search/testing.ts";
 import { labOfRepair } from "./fix-file.ts";
+import { builtIn } from "./open.ts";
 import { challengesOf } from "./testing.ts";
 
 const CHALLENGES = challengesOf("fix");
@@ -105,9 +106,28 @@ it("a second read may be added to a fenced counter, but does not replace its tok
   );
 });
 
-it("an expiry of an hour is an expiry", { timeout: 120_000 }, () => {
-  const challenge = CHALLENGES.get("no-expiry")!;
-  expect(outcomeOf(challenge, edited(startOf(challenge), ['"NX"', '"EX", 3600, "NX"']))).toBe("solved");
+describe("a TTL that blocks the others for long after a crash", { timeout: 120_000 }, () => {
+  const withExpiry = (id: string, expiry: string): string =>
+    edited(CHALLENGES.get(id)!.solution, [/"PX", 5000|(?<=lease\()5/, expiry]);
+
+  it.each([
+    ["no-expiry", '"EX", 300', "solved"],
+    ["no-expiry", '"EX", 301', "long-ttl"],
+    ["no-expiry", '"EX", 5000', "long-ttl"],
+    ["no-expiry", '"EX", 518400', "long-ttl"],
+    ["no-expiry", '"PX", 5000000', "long-ttl"],
+    ["check-then-set", '"EX", 5000', "long-ttl"],
+    ["blind-release", '"EX", 5000', "long-ttl"],
+    ["fence-both", "5000", "long-ttl"],
+  ])("%s with %s: %s", (id, expiry, outcome) => {
+    expect(outcomeOf(CHALLENGES.get(id)!, withExpiry(id, expiry))).toBe(outcome);
+  });
+
+  it("still solves the first revision", () => {
+    const first = builtIn("no-expiry", 1);
+    assert(first.ok && first.value.challenge.kind === "fix");
+    expect(outcomeOf(first.value.challenge, withExpiry("no-expiry", '"EX", 3600'))).toBe("solved");
+  });
 });
 
 describe("a correct lock does not win if its program", { timeout: 120_000 }, () => {

@@ -26,7 +26,7 @@ export interface Submission {
   readonly answer: Answer;
   /** The definition that judges the answer. For a challenge of the course, that is the link's revision. */
   readonly judge: NamedChallenge;
-  /** The link has an earlier revision, or is a "Break it" link from before links had one. */
+  /** A "Break it" link from before links had a revision. */
   readonly isEarlier: boolean;
 }
 
@@ -38,13 +38,10 @@ export function submissionIn(link: string, current: NamedChallenge): LinkResult<
   const { source, challenge } = current;
   const { revision } = body.value;
   const isOfCourse = typeof source === "string" && body.value.challenge === source;
-  const lacksRevision = isOfCourse && revision === undefined && challenge.kind === "break";
-  const judge: LinkResult<NamedChallenge> = isOfCourse
-    ? builtIn(source, lacksRevision ? 1 : revision)
-    : { ok: true, value: current };
+  const judge: LinkResult<NamedChallenge> = isOfCourse ? builtIn(source, revision ?? 1) : { ok: true, value: current };
   if (!judge.ok) return judge;
   const answer = parseAnswer(judge.value.challenge, body.value.answer);
   if (!answer.ok) return answer;
-  const isEarlier = lacksRevision || judge.value.revision !== current.revision;
+  const isEarlier = isOfCourse && revision === undefined && challenge.kind === "break";
   return { ok: true, value: { answer: answer.value, judge: judge.value, isEarlier } };
 }

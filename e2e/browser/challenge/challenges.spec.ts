@@ -450,6 +450,8 @@ test("a program is fixed in the editor, but not by skipping the counter", async 
   await expect(page.getByText(/^Line 1: /)).toBeVisible();
   await typeProgram(page, solution.replace("critical(increment)", "critical(work)"));
   await expect(region(page, "Goal")).toContainText("A does not read, work() and write", { timeout: 60_000 });
+  await typeProgram(page, solution.replace('"PX"', '"EX"'));
+  await expect(region(page, "Goal")).toContainText(/1 hour 23 minutes.*Is the unit right\?/, { timeout: 60_000 });
   await typeProgram(page, solution);
   await button(page, "Link to this solution").click({ timeout: 60_000 });
   await page.goto(await page.getByRole("textbox", { name: "Link to this solution" }).inputValue());

@@ -12,8 +12,8 @@ const fileOf = (id: string): Record<string, unknown> =>
 const released = (id: string): string => read(`../../stored/runtime-1/solutions/${id}.link.txt`).trim();
 const rowsOf = (page: Page) => page.locator("tbody tr");
 
-function linkOf(challenge: unknown, answer: unknown): string {
-  const packed = deflateRawSync(JSON.stringify({ challenge, answer })).toString("base64url");
+function linkOf(challenge: unknown, answer: unknown, revision?: number): string {
+  const packed = deflateRawSync(JSON.stringify({ challenge, answer, revision })).toString("base64url");
   return `https://elsewhere.test/?challenge#s=1.${packed}`;
 }
 
@@ -24,7 +24,7 @@ async function upload(page: Page, name: string, text: string | Buffer): Promise<
 }
 
 async function paste(page: Page, lines: readonly string[]): Promise<void> {
-  await page.getByRole("textbox").fill(lines.join("\n"));
+  await page.getByRole("textbox").fill(lines.join("\n"), 2);
   await button(page, "Mark").click();
 }
 

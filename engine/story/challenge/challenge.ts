@@ -78,6 +78,8 @@ export interface FixChallenge extends Texts {
   readonly kind: "fix";
   readonly goals: readonly CellGoal[];
   readonly subject: { readonly program: string } | { readonly lab: LabConfig; readonly settings: readonly Setting[] };
+  /** In seconds. A dead holder blocks the other clients for a whole TTL, and the search waits for any. */
+  readonly ttlMax?: number | undefined;
   readonly solution?: Repair | undefined;
 }
 

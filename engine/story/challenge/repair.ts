@@ -1,6 +1,6 @@
 /** Judges a "Fix it" challenge by a search: its cells must read "Held", and the clients must still do their work. */
-import { type Micros, SECOND } from "../../base/units.ts";
-import type { LabConfig } from "../../labs/config.ts";
+import { inMicros, type Micros, SECOND } from "../../base/units.ts";
+import { type LabConfig, paramsOf } from "../../labs/config.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import type { LabFaultKind, LabTrialResult } from "../../verify/search/lab-types.ts";
 import { hasThrown, type PlacedCell, reportCardOf, type SearchResults } from "../../verify/search/report-card.ts";
@@ -22,12 +22,14 @@ export const faultsToSearch = ({ goals }: FixChallenge): LabFaultKind[] => [
   ...new Set(goals.flatMap(({ fault }) => (fault === "none" ? [] : fault))),
 ];
 
-export interface Shortfall {
-  /** `keeps`: the lock is never released. `outlasts`: its TTL is too short. `WorkDone` describes the others. */
-  readonly why: "throws" | "blocked" | "skips" | "forces" | "idle" | "keeps" | "outlasts";
-  readonly client?: ProcessId | undefined;
-  readonly run: LabTrialResult;
-}
+export type Shortfall = { readonly run: LabTrialResult } & (
+  | {
+      /** `keeps`: the lock is never released. `outlasts`: its TTL is too short. `WorkDone` describes the others. */
+      readonly why: "throws" | "blocked" | "skips" | "forces" | "idle" | "keeps" | "outlasts";
+      readonly client?: ProcessId | undefined;
+    }
+  | { readonly why: "long-ttl"; readonly ttl: Micros; readonly ttlMax: Micros }
+);
 
 export interface Judgement {
   /** One for each goal. */
@@ -40,7 +42,7 @@ export interface Judgement {
   readonly isSolved: boolean;
 }
 
-export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Judgement {
+export function judgeRepair({ goals, ttlMax }: FixChallenge, results: SearchResults): Judgement {
   const { plan, jobs } = results;
   const card = reportCardOf(results);
   const cells = goals.flatMap(({ fault, property }) =>
@@ -50,7 +52,9 @@ export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Ju
     ({ row, property }) => row === "none" && goals.some((goal) => goal.property === property),
   );
   const violated = [...cells, ...withoutFault].find(({ verdict }) => verdict === "violated");
-  const shortfall = [...plan.baselines, ...jobs.flatMap((runs = []) => runs)].map(shortfallIn).find(Boolean);
+  const shortfall =
+    longTtlIn(plan.baselines[0], ttlMax) ??
+    [...plan.baselines, ...jobs.flatMap((runs = []) => runs)].map(shortfallIn).find(Boolean);
   const isComplete = plan.jobs.every((_, job) => jobs[job] !== undefined);
   const holds = cells.length === goals.length && cells.every(({ verdict }) => verdict === "held");
   return {
@@ -60,6 +64,13 @@ export function judgeRepair({ goals }: FixChallenge, results: SearchResults): Ju
     isComplete,
     isSolved: isComplete && holds && violated === undefined && shortfall === undefined,
   };
+}
+
+function longTtlIn(run: LabTrialResult | undefined, seconds: number | undefined): Shortfall | undefined {
+  const lab = run?.trial.spec.config.lab;
+  if (run === undefined || lab === undefined || seconds === undefined) return undefined;
+  const [ttl, ttlMax] = [Math.max(...lab.clients.map((_, i) => paramsOf(lab, i).ttl)), inMicros(seconds)];
+  return ttl > ttlMax ? { why: "long-ttl", ttl, ttlMax, run } : undefined;
 }
 
 function shortfallIn(run: LabTrialResult): Shortfall | undefined {

@@ -1,7 +1,7 @@
 /** A "Fix it" challenge: the editor or the settings, and what the search makes of them. */
 import { type ComponentType, lazy, Suspense, useEffect, useState } from "react";
 import type { FixChallenge, Repair, Setting } from "../../../../engine/api/challenge.ts";
-import { clientName, isEqual } from "../../../../engine/index.ts";
+import { isEqual } from "../../../../engine/index.ts";
 import { type LabConfig, lineOfStep, paramsOf, programOf, switchedOffIn } from "../../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
@@ -19,6 +19,7 @@ import type { AttemptProps } from "../page.tsx";
 import { Brief, Checklist, type GoalRow, Help, Solved } from "../parts.tsx";
 import { FailedRun } from "./outcome.tsx";
 import { type Phase, phaseOf } from "./phase.ts";
+import { shortfallText } from "./shortfall.ts";
 import { type Check, useCheck } from "./use-check.ts";
 
 const Editor = lazy(async () => ({ default: (await import("../../sandbox/code/editor.tsx")).Editor }));
@@ -156,9 +157,7 @@ function rowsOf({ goals }: FixChallenge, check: Check | undefined, lang: Lang): 
       evidence: [search.verdicts[cell.verdict], detail].filter(Boolean).join(" · "),
     };
   });
-  const evidence = shortfall
-    ? messages.shortfalls[shortfall.why](clientName(shortfall.client ?? ""))
-    : messages.worksAbout;
+  const evidence = shortfall ? shortfallText(shortfall, lang) : messages.worksAbout;
   return [...rows, { text: messages.works, state: shortfall ? "failed" : isComplete ? "reached" : "open", evidence }];
 }
 
