@@ -83,3 +83,18 @@ test("Undo keeps an earlier move of the same instant", async ({ page }) => {
   await act(page, "Crash", "n1");
   await expect(faults).toHaveText([/Isolate n2/, /Crash n1/]);
 });
+
+test("a click on a server answers the question of a target, and otherwise crashes it", async ({ page }) => {
+  const faults = page.getByRole("listitem").filter({ hasText: /^\s*(Isolate|Crash) n\d/ });
+  await open(page, { challenge: fileOf("lose-a-write") });
+  await button(page, /^Isolate…/).click();
+  await page.locator("[data-member=n3]").click();
+  await expect(faults).toHaveText([/Isolate n3/]);
+  await page.locator("[data-member=n2]").click();
+  await expect(faults).toHaveText([/Isolate n3/, /Crash n2/]);
+
+  await page.goto("/?challenge=redisson-two-holders");
+  await button(page, /^Isolate…/).click();
+  await button(page, /^n2\b/).click();
+  await expect(faults).toHaveText([/Isolate n2/]);
+});

@@ -24,7 +24,7 @@ async function upload(page: Page, name: string, text: string | Buffer): Promise<
 }
 
 async function paste(page: Page, lines: readonly string[]): Promise<void> {
-  await page.getByRole("textbox").fill(lines.join("\n"), 2);
+  await page.getByRole("textbox").fill(lines.join("\n"));
   await button(page, "Mark").click();
 }
 
@@ -125,7 +125,7 @@ test("a runaway program fails only its row, and cancelled marking continues", as
   await page.goto("./?mark&challenge=no-expiry");
   await paste(
     page,
-    programs.map((lines) => linkOf("no-expiry", lines.join("\n"))),
+    programs.map((lines) => linkOf("no-expiry", lines.join("\n"), 2)),
   );
   await button(page, "Cancel").click();
   await expect(rowsOf(page).last()).toContainText("Not marked yet");

@@ -9,7 +9,7 @@ import {
   type Offer,
   offerOf,
 } from "../../../../engine/api/challenge.ts";
-import { processName } from "../../../../engine/index.ts";
+import { type ProcessId, processName } from "../../../../engine/index.ts";
 import type { Replay } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { localize } from "../../../i18n/messages.ts";
@@ -18,9 +18,10 @@ import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { ChallengeMark } from "../../../shared/ui/challenge-mark.tsx";
 import { useStoryStrings } from "../../../views/stage/words/messages.ts";
 import { formatInstant } from "../../../views/stage/words/strings.ts";
+import type { ServerClick } from "../../../views/story/stage/server-click.ts";
 import css from "./board.module.css";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
-import { useChallenge } from "./use.ts";
+import { useChallenge, useChallengeValue } from "./use.ts";
 
 const verbOf = ({ label, do: name }: Action, lang: Lang): string =>
   label ? localize(label, lang) : isUsualAction(name) ? CHALLENGE_MESSAGES[lang].verbs[name] : name;
@@ -60,30 +61,52 @@ export function Faults() {
 }
 
 /** An action with several targets first asks for one. `replay` is the run in which it asked. */
-type Step =
-  | { readonly is: "choosing-action" }
-  | { readonly is: "choosing-target"; readonly action: Action; readonly opener: HTMLElement; readonly replay: Replay };
+interface Question {
+  readonly action: Action;
+  readonly opener: HTMLElement;
+  readonly replay: Replay;
+}
 
-const CHOOSING_ACTION: Step = { is: "choosing-action" };
+interface Asking {
+  readonly question: Question | null;
+  readonly ask: (question: Question | null) => void;
+}
+
+/** The buttons and the stage can both answer the question. */
+export function useTargetQuestion(): Asking & { readonly clickOn: ((server: ProcessId) => ServerClick) | null } {
+  const [player, lang, messages] = [useChallenge(), useLang(), useMessages(CHALLENGE_MESSAGES)];
+  const [asked, ask] = useState<Question | null>(null);
+  // Undo and Start again replace the run, which withdraws the question.
+  const isOpen = useChallengeValue(({ state, isSolved }) => state.replay === asked?.replay && !isSolved);
+  const question = isOpen ? asked : null;
+  const clickOn = (action: Action, server: ProcessId): ServerClick => {
+    const offer = offersOf(action).find(({ on }) => on === server);
+    if (offer === undefined)
+      return { label: messages.obstacles.forbidden, run: () => player.objection.setState("forbidden") };
+    const run = (): void => {
+      if (player.obstacleTo(offer) === null) ask(null);
+      void player.dispatch(offer.command);
+    };
+    return { label: nameOf(offer, lang), run };
+  };
+  return { question, ask, clickOn: question && ((server) => clickOn(question.action, server)) };
+}
 
 const offersOf = (action: Action): Offer[] => action.choices.map((choice) => ({ action, ...choice }));
 
 /** The question of a target covers the actions' buttons, so nothing moves. */
-export function Actions() {
+export function Actions({ question, ask }: Asking) {
   const messages = useMessages(CHALLENGE_MESSAGES);
   const lang = useLang();
   const player = useChallenge();
   const { replay, pending } = useReplayFrame();
-  const [chosen, setStep] = useState<Step>(CHOOSING_ACTION);
-  // Undo and Start again replace the run, which withdraws the question.
-  const step: Step = chosen.is === "choosing-target" && chosen.replay !== replay ? CHOOSING_ACTION : chosen;
-  const question = useRef<HTMLFieldSetElement>(null);
+  const targets = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
-    if (step.is !== "choosing-target") return;
-    question.current?.querySelector<HTMLElement>("button:not([aria-disabled=true])")?.focus();
-    return () => step.opener.focus();
-  }, [step]);
-  const closeQuestion = (): void => setStep(CHOOSING_ACTION);
+    if (question === null) return;
+    targets.current?.querySelector<HTMLElement>("button:not([aria-disabled=true])")?.focus();
+    return () => question.opener.focus();
+  }, [question]);
+  const closeQuestion = (): void => ask(null);
   const take = ({ command }: Offer): void => {
     closeQuestion();
     void player.dispatch(command);
@@ -91,7 +114,7 @@ export function Actions() {
   return (
     <section className={css["actions"]} aria-label={messages.actions} aria-busy={pending !== null}>
       <h2>{messages.actions}</h2>
-      <div inert={step.is === "choosing-target"}>
+      <div inert={question !== null}>
         {player.challenge.actions.map((action) => {
           const offers = offersOf(action);
           const obstacles = offers.map((offer) => player.obstacleTo(offer));
@@ -100,7 +123,7 @@ export function Actions() {
           const choose = (opener: HTMLElement): void => {
             player.pause();
             if (only) take(only);
-            else setStep({ is: "choosing-target", action, opener, replay });
+            else ask({ action, opener, replay });
           };
           return (
             <button
@@ -115,15 +138,15 @@ export function Actions() {
           );
         })}
       </div>
-      {step.is === "choosing-target" && (
+      {question && (
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Escape bubbles up from its buttons
         <fieldset
-          ref={question}
-          aria-label={verbOf(step.action, lang)}
+          ref={targets}
+          aria-label={verbOf(question.action, lang)}
           onKeyDown={({ key }) => key === "Escape" && closeQuestion()}
         >
-          <b aria-hidden>{verbOf(step.action, lang)}…</b>
-          {offersOf(step.action).map((offer) => {
+          <b aria-hidden>{verbOf(question.action, lang)}…</b>
+          {offersOf(question.action).map((offer) => {
             const obstacle = player.obstacleTo(offer);
             return (
               <button

@@ -9,12 +9,13 @@ import { PlaybackContext } from "../../../playback/use.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { useStoryStrings } from "../../../views/stage/words/messages.ts";
+import { TargetChoice } from "../../../views/story/stage/server-click.ts";
 import { Stage } from "../../../views/story/stage/stage.tsx";
 import { formatInstant } from "../../../views/stage/words/strings.ts";
 import layout from "../challenge.module.css";
 import { CHALLENGE_MESSAGES } from "../messages.ts";
 import { Brief, Checklist, type GoalRow, Help, Solved, type Surroundings } from "../parts.tsx";
-import { Actions, bestKnown, Faults } from "./actions.tsx";
+import { Actions, bestKnown, Faults, useTargetQuestion } from "./actions.tsx";
 import css from "./board.module.css";
 import { evidenceOf } from "./evidence.ts";
 import { Findings } from "./findings.tsx";
@@ -46,6 +47,7 @@ export function BreakBoard({ onward, Provider = DefaultProvider, ...brief }: Boa
   const boardMessages = useMessages(BOARD_MESSAGES);
   const ruleOn = useStore(player.ruleOn);
   const shown = ruleOn?.player ?? player;
+  const { clickOn, ...asking } = useTargetQuestion();
   const opener = useRef<HTMLButtonElement>(null);
   const goBack = (): void => {
     flushSync(() => player.closeRuleOn());
@@ -62,7 +64,7 @@ export function BreakBoard({ onward, Provider = DefaultProvider, ...brief }: Boa
             <Goals />
             <Faults />
           </Provider>
-          {!isSolved && <Actions />}
+          {!isSolved && <Actions {...asking} />}
         </div>
         {ruleOn && <RuleOn run={ruleOn} onBack={goBack} />}
         {isSolved && !ruleOn && (
@@ -87,7 +89,9 @@ export function BreakBoard({ onward, Provider = DefaultProvider, ...brief }: Boa
       <div className={`${layout["run"]} ${css["run"]}`}>
         <Provider playback={shown}>
           <div className={css["stage"]}>
-            <Stage />
+            <TargetChoice value={clickOn}>
+              <Stage />
+            </TargetChoice>
           </div>
           <Findings />
           <TimePanel />

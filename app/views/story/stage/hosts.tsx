@@ -1,13 +1,13 @@
 import { clientName, isDown, type SessionView } from "../../../../engine/index.ts";
 import { holdsAt, hostsAt } from "../../../../engine/api/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
-import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
 import { Crown } from "../../stage/cluster/member.tsx";
-import { clickLabel, clickOn } from "../../stage/faults.ts";
 import css from "./hosts.module.css";
+import { useServerClick } from "./server-click.ts";
 import sessionCss from "./sessions.module.css";
 import { useHighlight } from "./use-highlight.ts";
 import { useLabels } from "./use-labels.ts";
@@ -15,7 +15,7 @@ import { useLabels } from "./use-labels.ts";
 /** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
 export function Hosts({ showsSessions }: { readonly showsSessions: boolean }) {
   const strings = useStoryStrings();
-  const player = useReplayPlayback();
+  const clickOn = useServerClick();
   const { replay, at } = useReplayFrame();
   const highlighted = useHighlight();
   const labels = useLabels();
@@ -39,8 +39,8 @@ export function Hosts({ showsSessions }: { readonly showsSessions: boolean }) {
             data-highlighted={highlighted(id)}
             data-link={from && (isCut ? "cut" : "whole")}
             aria-label={`${withLabelText(id, labels[id])}: ${description.filter(Boolean).join(", ")}`}
-            title={clickLabel(host, strings.lang)}
-            onClick={() => void player.dispatch(clickOn(host).command)}
+            title={clickOn(host).label}
+            onClick={clickOn(host).run}
           >
             {runs && role === "primary" && <Crown />}
             <b>{id}</b>

@@ -1,10 +1,10 @@
 /** The servers in a small row, each with its crown, its term and its vote. A click crashes or restarts one. */
 import { reachableFrom, serversAt, type ServerSnapshot, targetOf } from "../../../../engine/api/replay.ts";
-import { useReplayFrame, useReplayPlayback } from "../../../playback/replay/use.ts";
+import { useReplayFrame } from "../../../playback/replay/use.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";
 import { MemberButton } from "../../stage/cluster/member.tsx";
-import { clickLabel, clickOn } from "../../stage/faults.ts";
 import { useStoryStrings } from "../../stage/words/strings.ts";
+import { useServerClick } from "./server-click.ts";
 import css from "./server-row.module.css";
 import { serverModel, timerLeft } from "./server-state.ts";
 import { useHighlight } from "./use-highlight.ts";
@@ -44,7 +44,7 @@ export function ServerRow() {
 
 export function Server({ server }: { readonly server: ServerSnapshot }) {
   const strings = useStoryStrings();
-  const player = useReplayPlayback();
+  const click = useServerClick()(server);
   const moment = useReplayFrame();
   const { at, pending } = moment;
   const highlighted = useHighlight();
@@ -57,11 +57,11 @@ export function Server({ server }: { readonly server: ServerSnapshot }) {
       member={{ ...member, label: withLabelText(member.label, label) }}
       timer={timerLeft(server, moment)}
       data-highlighted={highlighted(id)}
-      title={clickLabel(server, strings.lang)}
+      title={click.label}
       aria-busy={
         pending === "chapter" ? undefined : pending?.some((action) => action.at > at && targetOf(action.command) === id)
       }
-      onClick={() => void player.dispatch(clickOn(server).command)}
+      onClick={click.run}
     />
   );
 }
