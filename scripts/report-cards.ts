@@ -1,6 +1,6 @@
 /**
  * `node scripts/report-cards.ts [PROGRAM…]`: searches lock programs, and records their report cards for
- * the page `compare/` and for the tests. Default: every program, which takes about ten minutes.
+ * the page `compare/` and for the tests. Default: every program, which takes about fifteen minutes.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

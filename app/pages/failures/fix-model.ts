@@ -107,7 +107,8 @@ function improveProgram(situation: Situation): Fix[] {
   const { lab, hasTokens } = situation;
   const improved = improvedProgram(lab);
   if (improved === undefined || (hasTokens && causeOf(situation) !== "program")) return [];
-  return [[hasTokens || !isLock(lab) ? "mended" : "tokens", withOther(lab, improved)]];
+  const other = withOther(lab, improved);
+  return [hasTokens || !isLock(lab) ? ["mended", other] : ["tokens", withFencing(other, "reads")]];
 }
 
 function switchToFairLock({ lab, failure }: Situation): Fix[] {

@@ -1,16 +1,6 @@
 /** "Find a failure": chooses the lab to search, and keeps it in the URL. The sandbox's run waits, paused, behind it. */
 import { useCallback, useEffect, useState } from "react";
-import { searchedLab, withLab } from "../../../engine/api/fault-search.ts";
-import {
-  type LabConfig,
-  labRunConfig,
-  FENCINGS,
-  fencingOf,
-  withFencing,
-  withProgram,
-  declarationOf,
-} from "../../../engine/api/lock-labs.ts";
-import { present } from "../../../engine/index.ts";
+import { declarationOf, fencingOf, type LabConfig } from "../../../engine/api/lock-labs.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { usePlayer } from "../../playback/live/use.ts";
 import { withMasks } from "../../playback/outgoing.ts";
@@ -24,6 +14,7 @@ import { queryParam, replaceUrl, withChanged } from "../../shared/url/location.t
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { LockMenu } from "../../views/live/lock/picker.tsx";
 import { Notices } from "../../views/live/panels/notices.tsx";
+import { findValueOf } from "../../shared/url/find.ts";
 import { fragmentOf, stoppedAt } from "./links.ts";
 import { SEARCH_MESSAGES } from "../../views/report/messages.ts";
 import css from "./page.module.css";
@@ -31,6 +22,7 @@ import { prepareProgram } from "./program.ts";
 import { OpenInSandbox } from "./run-actions.tsx";
 import { SearchView } from "./search-view.tsx";
 import { type LabSpec, specFor } from "./search.ts";
+import { type Setup, setupOf } from "./setup.ts";
 import { endIdleWorkers } from "./worker.ts";
 
 export { prepareWorker } from "./worker.ts";
@@ -40,21 +32,13 @@ interface Props {
   readonly onDebug: (fragment: string) => Promise<void>;
 }
 
-/**
- * The lab in the URL's link, or else the defaults of the URL's `program`, or else the sandbox's lab. Reads and writes
- * are fenced unless `find` names another setting.
- */
-function initialSpec(state: RunState): LabSpec {
+/** The lab in the URL's link, or else the defaults of the URL's `program`, or else the sandbox's lab. */
+function initialSetup(state: RunState): Setup {
   const link = decodeLink(location.hash);
-  const isLinked = link.ok && link.value.spec.config.lab !== undefined;
-  const { spec } = isLinked ? link.value : state;
-  const given = present(spec.config.lab, "a lab in the lock sandbox");
-  const program = isLinked ? undefined : declarationOf(queryParam("program") ?? "");
-  const lab = searchedLab(program === undefined ? given : withProgram(given, program));
-  // An older engine knows no counter, and a search has no recorded run to stay true to.
-  const { engine: _, ...current } = spec;
-  const base = program === undefined ? current : { seed: spec.seed, config: labRunConfig(lab) };
-  return withLab(base, withFencing(lab, FENCINGS.find((one) => one === queryParam("find")) ?? "reads"));
+  const find = queryParam("find");
+  return link.ok && link.value.spec.config.lab !== undefined
+    ? setupOf({ spec: link.value.spec }, { find, program: null })
+    : setupOf(state, { find, program: queryParam("program") });
 }
 
 /** Keeps the sandbox's run paused. If it was playing, it continues afterwards, unless another run has replaced it. */
@@ -79,7 +63,7 @@ function usePausedRun(): void {
 
 export default function SearchPage(props: Props) {
   const [player, messages] = [usePlayer(), useMessages(SEARCH_MESSAGES)];
-  const [given] = useState(() => initialSpec(readRunState(player.runId)));
+  const [{ spec: given, changes }] = useState(() => initialSetup(readRunState(player.runId)));
   const [refused] = useState(linkProblem);
   const lang = useLang();
   const text = given.config.lab.source?.text;
@@ -90,8 +74,8 @@ export default function SearchPage(props: Props) {
   if (refused !== undefined) return <NoCard {...props} text={describeFileProblem(lang, refused, "link")} />;
   const { system, variant } = given.config.lab;
   if (declarationOf(`${system}-${variant}`)?.lock.isUnlisted) return <NoCard {...props} text={messages.noLock} />;
-  if (text === undefined) return <SearchOf {...props} first={given} />;
-  if (own !== undefined && "spec" in own) return <SearchOf {...props} first={own.spec} />;
+  if (text === undefined) return <SearchOf {...props} first={given} changes={changes} />;
+  if (own !== undefined && "spec" in own) return <SearchOf {...props} first={own.spec} changes={[]} />;
   if (own === undefined) return <NoCard {...props} text={messages.headlines.running} />;
   return <NoCard {...props} text={messages.threw("untested" in own ? own.untested : own.message)} />;
 }
@@ -120,7 +104,7 @@ function NoCard({ text, onBack }: Props & { readonly text: string }) {
   );
 }
 
-function SearchOf({ first, onBack, onDebug }: Props & { readonly first: LabSpec }) {
+function SearchOf({ first, changes, onBack, onDebug }: Props & Pick<Setup, "changes"> & { readonly first: LabSpec }) {
   const messages = useMessages(SEARCH_MESSAGES);
   const player = usePlayer();
   const [spec, setSpec] = useState(first);
@@ -135,8 +119,7 @@ function SearchOf({ first, onBack, onDebug }: Props & { readonly first: LabSpec 
     searchFragment((task) => player.compute(task), spec).then(
       (fragment) => {
         if (!isCurrent || queryParam("find") === null) return;
-        const fencing = fencingOf(spec.config.lab);
-        const search = withChanged(location.search, { program: null, find: fencing === "reads" ? "" : fencing });
+        const search = withChanged(location.search, { program: null, find: findValueOf(fencingOf(spec.config.lab)) });
         replaceUrl(`${search}#${fragment}`);
       },
       (error: unknown) => player.reportError(error),
@@ -150,6 +133,7 @@ function SearchOf({ first, onBack, onDebug }: Props & { readonly first: LabSpec 
       <main ref={focusOnMount} className={css["main"]} aria-label={messages.title} tabIndex={-1}>
         <SearchView
           spec={spec}
+          changes={spec === first ? changes : []}
           picker={spec.config.lab.source ? null : <LockMenu lab={spec.config.lab} onChange={chooseLab} />}
           onLab={chooseLab}
           onBack={onBack}

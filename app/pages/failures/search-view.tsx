@@ -6,9 +6,9 @@ import {
   type FailureKind,
   type FoundLimit,
   type FoundMistake,
-  headlineCell,
   type LabTrialResult,
   type LabTrialRun,
+  openingCell,
   reportCardOf,
 } from "../../../engine/api/fault-search.ts";
 import { type Fencing, fencingOf, type LabConfig, splitSource, withFencing } from "../../../engine/api/lock-labs.ts";
@@ -33,10 +33,13 @@ import { RunActions } from "./run-actions.tsx";
 import { RunView } from "./run-view.tsx";
 import { Scope } from "./scope.tsx";
 import { type LabSpec, useSearch } from "./search.ts";
+import type { SetupChange } from "./setup.ts";
 import { repeatTrial } from "./worker.ts";
 
 interface Props {
   readonly spec: LabSpec;
+  /** What the search has changed in the sandbox's setup. */
+  readonly changes: readonly SetupChange[];
   readonly picker: ReactNode;
   readonly onLab: (lab: LabConfig) => void;
   readonly onBack: () => void;
@@ -66,7 +69,7 @@ function useSettled(spec: LabSpec, value: string | undefined): string | undefine
   return value ?? last.value;
 }
 
-export function SearchView({ spec, picker, onLab, onBack }: Props) {
+export function SearchView({ spec, changes, picker, onLab, onBack }: Props) {
   const [messages, lang] = [useMessages(SEARCH_MESSAGES), useLang()];
   const { lab } = spec.config;
   const [search, findings, results] = useSearch(spec);
@@ -78,10 +81,10 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
   const pass = findings[part] ?? findings.singles;
 
   const card = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
-  const recorded = useMemo(() => recordedCells(spec.seed, spec.config.lab), [spec]);
+  const recorded = useMemo(() => recordedCells(spec), [spec]);
   const shownCard = findings.singles.status === "running" ? withRecorded(card, recorded) : card;
   const showsRecorded = !isByLine && other === "" && shownCard.some((cell) => "isRecorded" in cell);
-  const worst = headlineCell(card);
+  const worst = results ? openingCell(card, results.plan) : undefined;
   const diagnosis = useMemo(() => lab.source && results && diagnosisOf(results), [lab, results]);
   const { driver } = splitSource(lab.source?.text ?? "");
   const first = diagnosis?.mistakes[0] ?? diagnosis?.limits[0];
@@ -114,6 +117,7 @@ export function SearchView({ spec, picker, onLab, onBack }: Props) {
             <h2 className={css["headline"]}>{summary ?? messages.headlines.running}</h2>
           </div>
           {picker}
+          {changes.length > 0 && <p>{messages.changed(changes.map((change) => messages.changes[change]))}</p>}
           {driver !== undefined && <Guesses driver={driver} />}
           {diagnosis && <DiagnosisList {...{ diagnosis, actionOf }} />}
           {shown && !mistake && (

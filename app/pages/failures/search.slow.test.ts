@@ -111,7 +111,8 @@ it.each<readonly [string, LabConfig, FailureKind, readonly LabFault[], string, s
   expect([failureTitle(run, failure, "en"), ...describeFailure(run, failure, "en")]).toEqual([title, cause, effect]);
   const offered = fixesFor(lab, run, property, lab.variant === "counted");
   expect(offered.map(([kind, { system, variant }]) => `${kind} ${system}-${variant}`)).toEqual(fixes);
-  for (const [kind, next] of offered) expect(fencingOf(next)).toBe(kind === "fence" ? "reads" : fencingOf(lab));
+  for (const [kind, next] of offered)
+    expect(fencingOf(next)).toBe(kind === "fence" || kind === "tokens" ? "reads" : fencingOf(lab));
 });
 
 it("a story's captions lead from the fault to the failure, and its link keeps the counter", async () => {

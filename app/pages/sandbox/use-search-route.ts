@@ -1,5 +1,8 @@
 /** Switches between the lock sandbox and its search for a failure, which is open while the URL has `find`. */
 import { useEffect, useEffectEvent, useState } from "react";
+import { usePlayer } from "../../playback/live/use.ts";
+import { readRunState } from "../../playback/store/run-state.ts";
+import { findValueOf, searchedFencing } from "../../shared/url/find.ts";
 import { currentEntry, pushDeeper } from "../../shared/url/history.ts";
 import { queryParam, replaceUrl, runUrl } from "../../shared/url/location.ts";
 import { onFileOpened } from "./open-file.ts";
@@ -18,7 +21,7 @@ interface SearchRoute {
 const nextVisit = (last: number | null): number | null => (queryParam("find") === null ? null : (last ?? 0) + 1);
 
 export function useSearchRoute(): SearchRoute {
-  const session = useSession();
+  const [session, player] = [useSession(), usePlayer()];
   const [visit, setVisit] = useState(() => nextVisit(null));
   const follow = (): void => setVisit(nextVisit);
   useEffect(() => {
@@ -36,7 +39,8 @@ export function useSearchRoute(): SearchRoute {
   return {
     visit,
     open() {
-      pushDeeper(runUrl({ sandbox: "locks", find: "" }));
+      const resource = readRunState(player.runId).view.lab?.resource;
+      pushDeeper(runUrl({ sandbox: "locks", find: findValueOf(searchedFencing(resource)) }));
       follow();
     },
     close() {

@@ -15,8 +15,18 @@ it.each([
       { row: "pause", property: "overlap", verdict: "unavoidable", runs: 1, failures: 1 },
     ];
     const pass = { status: "done", plan: { hasTokens: true }, jobs: [] };
-    expect(summaryOf(card as never, pass as never, { system: "zookeeper", variant } as never, "en")).toBe(
+    expect(summaryOf(card as never, pass as never, { system: "zookeeper", fenced: true, variant } as never, "en")).toBe(
       SEARCH_MESSAGES.en.headlines[headline],
     );
   },
 );
+
+it("fencing that is off gets no credit", () => {
+  const card = [
+    { row: "pause", property: "overlap", verdict: "unavoidable", runs: 1, failures: 1 },
+    { row: "pause", property: "stale-write", verdict: "held", runs: 1, failures: 0 },
+  ];
+  const pass = { status: "done", plan: { hasTokens: true }, jobs: [] };
+  const lab = { system: "zookeeper", variant: "mended", fenced: false };
+  expect(summaryOf(card as never, pass as never, lab as never, "en")).toBe(SEARCH_MESSAGES.en.headlines.done);
+});

@@ -77,7 +77,10 @@ test("an unchanged lock shows its recorded verdicts before any search, and a cha
   });
   await button(page, "Find a failure").click();
   await expect(recorded).toHaveCount(24);
-  await expect(page.getByRole("row", { name: /^Client pause/ })).toContainText(/Unavoidable recorded/);
+  await expect(page.getByRole("combobox", { name: "Fencing" })).toHaveValue("off");
+  await expect(page.getByRole("row", { name: /^Client pause/ })).toContainText(
+    /Violated recorded.*Unavoidable recorded/,
+  );
   await expect(page.getByText("The dashed verdicts are recorded.")).toBeVisible();
   await page.getByRole("combobox", { name: "Fencing" }).selectOption("writes");
   await expect(recorded).toHaveCount(0);
@@ -140,7 +143,7 @@ test("Cancel keeps the results so far, and the sandbox's run survives a reload a
   await page.locator("td > button").first().click();
   await expect(button(page, "Watch it")).toBeVisible();
 
-  await expect(page).toHaveURL(/find#s=/);
+  await expect(page).toHaveURL(/find=writes#s=/);
   await page.reload();
   await pickLock(page, "SET NX PX");
   await expect(page.getByText("this lock issues no token")).toBeVisible();
@@ -158,7 +161,7 @@ test("a lock without tokens is offered a program with them, a comparison, and it
   await openSearch(page, "SET NX PX");
   await finished(page);
   await page.getByRole("button", { name: /^Client pause, Counter stays right: Violated/ }).click();
-  await expect(button(page, /That program issues a fencing token\. That removes this failure\./)).toBeVisible();
+  await expect(button(page, /That program issues a fencing token, .* That removes this failure\./)).toBeVisible();
 
   await page.getByRole("combobox", { name: "Compare with" }).selectOption("redis-token-counted");
   await expect(page.getByText(/^The cards differ in \d+ cells/)).toBeVisible({ timeout: 0 });

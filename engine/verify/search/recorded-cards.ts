@@ -8,7 +8,7 @@ import cards from "./report-cards.json" with { type: "json" };
 export interface RecordedCard {
   /** For each row, the verdicts in the order of `PROPERTIES`. */
   readonly verdicts: Readonly<Record<CardRow, readonly Verdict[]>>;
-  /** The same without fencing, for the programs that are recommended so. */
+  /** The same without fencing, if that changes any verdict. */
   readonly unfenced?: RecordedCard["verdicts"];
   /** For each violated cell, such as `pause overlap`, the setups that show it. */
   readonly violations: Readonly<Record<string, string>>;

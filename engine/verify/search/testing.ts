@@ -1,4 +1,5 @@
 /** Searches for tests, and for recording the report cards. */
+import { isEqual } from "../../base/share.ts";
 import type { LabConfig } from "../../labs/config.ts";
 import { labRunConfig } from "../../run/labs.ts";
 import { ALL_SYSTEMS } from "../../run/systems.ts";
@@ -38,9 +39,6 @@ export function probedResultsOf(search: LabSearch): SearchResults {
   return { plan: search.plan, jobs, isRunning: false };
 }
 
-/** These have tokens, but the chooser also recommends them for work that needs no fencing. */
-const ALSO_UNFENCED = ["pg-advisory-mended", "etcd-mutex-3.5", "zookeeper-czxid"];
-
 function verdictsOf(card: readonly PlacedCell[]): RecordedCard["verdicts"] {
   const rows = card.map(({ row }) => [row, card.flatMap((cell) => (cell.row === row ? cell.verdict : []))]);
   return Object.fromEntries(rows);
@@ -49,14 +47,15 @@ function verdictsOf(card: readonly PlacedCell[]): RecordedCard["verdicts"] {
 export function cardOf(program: string): RecordedCard {
   const results = resultsOf(searchOf(defaultLab(program)));
   const card = reportCardOf(results);
-
+  const verdicts = verdictsOf(card);
+  const unfenced = results.plan.hasTokens
+    ? verdictsOf(reportCardOf(resultsOf(searchOf(defaultLab(program, "off")))))
+    : verdicts;
   const throws = card.flatMap((cell) => (cell.throws === undefined ? [] : cell.row));
   const cases = card.flatMap((cell) => (cell.case === undefined ? [] : [[cell.row, cell.case]]));
   return {
-    verdicts: verdictsOf(card),
-    ...(ALSO_UNFENCED.includes(program) && {
-      unfenced: verdictsOf(reportCardOf(resultsOf(searchOf(defaultLab(program, "off"))))),
-    }),
+    verdicts,
+    ...(!isEqual(unfenced, verdicts) && { unfenced }),
     violations: violationsIn(results),
     ...(cases.length > 0 && { cases: Object.fromEntries(cases) }),
     ...(throws.length > 0 && { throws }),
