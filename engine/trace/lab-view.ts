@@ -212,6 +212,8 @@ export interface ResourceWrite {
   readonly greatest: string | null;
   /** For a counter: the value written, and the number of accepted writes, which it should equal. */
   readonly count?: { readonly value: number; readonly expected: number };
+  /** Set if the counter went wrong without a stale read: a user's program wrote something other than its read plus one. */
+  readonly miscount?: { readonly before: number };
 }
 
 export interface CounterRead extends Pick<ResourceWrite, "client" | "token" | "at" | "event"> {

@@ -99,7 +99,9 @@ function failureClause(run: LabTrialRun, failure: LabFailure, lang: Lang): strin
   }
   if (kind === "stale-write") {
     if (cause === "undercount" || cause === "overcount") return messages[cause];
-    const { value = 0, expected = 0 } = account.writes.find((write) => write.at === at && write.count)?.count ?? {};
+    const { count, miscount } = account.writes.find((write) => write.at === at && write.count) ?? {};
+    const { value = 0, expected = 0 } = count ?? {};
+    if (miscount) return messages.miscount(who, value, miscount.before);
     const isGap = holdsAt(account, client, at) && other !== client;
     return messages[isGap ? "writesBetween" : "writesLate"](who, second, value, expected);
   }

@@ -52,6 +52,11 @@ const EN = {
   } as Readonly<Record<FailureKind, (client: string, other: string) => string>>,
   onPostgres: EN_SESSIONS.reworded as Readonly<Partial<Record<MistakeKind, Partial<MistakeWords>>>>,
   causes: {
+    miscount: {
+      title: "A write does not add one to the counter",
+      happens: ({ who }: Parts) => `${who} writes a value other than the one that it read plus one.`,
+      remedy: "Write the value of counter.read() plus one. The search counts the writes to find lost increments.",
+    },
     "work-throws": {
       title: "The lock is not released when the work throws",
       happens: ({ who }: Parts) => `${who}’s work throws an exception, and its lock stays taken.`,
@@ -200,6 +205,11 @@ const ZH: typeof EN = {
   },
   onPostgres: ZH_SESSIONS.reworded,
   causes: {
+    miscount: {
+      title: "有一次写入没有给计数器加一",
+      happens: ({ who }) => `${who} 写入的不是它读到的值加一。`,
+      remedy: "写入 counter.read() 的值加一。搜索靠统计写入次数来发现丢失的自增。",
+    },
     "work-throws": {
       title: "业务抛出异常时，锁不会被释放",
       happens: ({ who }) => `${who} 的业务抛出了异常，而它的锁仍被占着。`,

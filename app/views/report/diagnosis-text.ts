@@ -33,6 +33,7 @@ export function mistakeText(mistake: FoundMistake, lang: Lang): Worded & { reado
     }),
     damage &&
       damage.other !== damage.client &&
+      damage.cause !== "miscount" &&
       messages.damages[damage.kind](clientName(damage.client), clientName(damage.other ?? "")),
   ];
   return {

@@ -33,6 +33,7 @@ export function failureTitle(run: LabTrialRun, failure: LabFailure, lang: Lang):
   const { mistake } = run.diagnosis ?? {};
   if (mistake && mistake.kind !== "unexplained" && mistake.at <= failure.at)
     return DIAGNOSIS_MESSAGES[lang].mistakes[mistake.kind].title;
+  if (failure.cause === "miscount") return DIAGNOSIS_MESSAGES[lang].causes.miscount.title;
   const overrun = overrunOf(run, failure);
   if (overrun !== undefined) {
     const { lastsForSession } = lockNamed(labOf(run).system);
@@ -70,6 +71,7 @@ export function summaryOf(card: readonly PlacedCell[], { status, plan }: Pass, l
   const isCovered = card.some(
     (cell) => cell.row === "pause" && cell.property === "stale-write" && cell.verdict === "held",
   );
+  const isFenced = plan?.hasTokens === true && lab.fenced;
   const isUnavoidable = headlineCell(card)?.verdict === "unavoidable";
-  return isUnavoidable && plan?.hasTokens === true && isCovered ? headlines.onlyPause : headlines.done;
+  return isUnavoidable && isFenced && isCovered ? headlines.onlyPause : headlines.done;
 }

@@ -67,6 +67,8 @@ const EN = {
     `${stale} writes between ${holder}’s read and its write, so ${holder} writes ${value} although the counter should be ${expected}`,
   writesLate: (stale: string, other: string, value: number, expected: number) =>
     `${other} increments the counter, and ${stale} then writes ${value} although it should be ${expected}`,
+  miscount: (who: string, value: number, before: number) =>
+    `${who} writes ${value} over ${before}, although each write must add one`,
   undercount: "an increment is lost, so the counter is too low",
   overcount: "an increment is applied twice, so the counter is too high",
   withPool: (mode: string) => `the clients connect through a pool in ${mode} mode`,
@@ -76,6 +78,7 @@ const EN = {
     replicas: (servers) => `this run has a primary and ${replicas(servers)}`,
     "lagging-replica": (servers) => `this run has a primary, and ${replicas(servers)} lagging behind it`,
     "absent-replica": (servers) => `this run has a primary, and ${replicas(servers)} down for a moment`,
+    configured: () => "this run has other server settings",
     "bare-majority": (servers, who) => `${who} reaches only ${majority(servers)} of the ${servers} servers`,
   } as Readonly<Partial<Record<SetupName, (servers: number, holder: string) => string>>>,
   overruns: (who: string, work: string, ttl: string, renews: boolean) =>
@@ -143,6 +146,7 @@ const ZH: typeof EN = {
     `${stale} 在 ${holder} 读取之后、写入之前写入，于是 ${holder} 写入 ${value}，而计数器本应是 ${expected}`,
   writesLate: (stale, other, value, expected) =>
     `${other} 自增之后，${stale} 写入 ${value}，而计数器本应是 ${expected}`,
+  miscount: (who, value, before) => `${who} 把 ${before} 写成了 ${value}，而每次写入都必须加一`,
   undercount: "一次自增丢失了，计数器的值偏小",
   overcount: "一次自增生效了两次，计数器的值偏大",
   withPool: (mode) => `客户端通过 ${mode} 模式的连接池连接`,
@@ -151,6 +155,7 @@ const ZH: typeof EN = {
     replicas: (servers) => `这次运行有一个主节点和 ${servers - 1} 个副本`,
     "lagging-replica": (servers) => `这次运行有一个主节点，它的 ${servers - 1} 个副本落后了`,
     "absent-replica": (servers) => `这次运行有一个主节点，它的 ${servers - 1} 个副本暂时宕机`,
+    configured: () => "这次运行使用了其他服务器设置",
     "bare-majority": (servers, who) => `${servers} 台服务器中，${who} 只能连上 ${majority(servers)} 台`,
   },
   overruns: (who, work, ttl, renews) =>

@@ -2,7 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import type { TraceEvent } from "../../bus/events.ts";
-import type { ResourceView } from "../../trace/lab-view.ts";
+import type { CounterRead, ResourceView } from "../../trace/lab-view.ts";
 import { type LabConfig, RESOURCE } from "../config.ts";
 import { isSmaller } from "../resource.ts";
 
@@ -38,6 +38,11 @@ function isLostUpdate(client: ProcessId, lastWriter: ProcessId | null, { owner, 
   return client !== owner && lastWriter !== null && (lastWriter === owner || writer < written);
 }
 
+/** A full list may have dropped the read. */
+function mayHaveRead(client: ProcessId, value: number, reads: readonly CounterRead[], kept: number): boolean {
+  return reads.length >= kept || reads.some((read) => read.client === client && read.value === value);
+}
+
 /** Returns the same object if the event changes nothing. */
 export function resourceAfter(
   resource: ResourceView,
@@ -70,10 +75,11 @@ export function resourceAfter(
         value: Number(event.value),
         accepted: resource.counter.accepted + 1,
       };
+      const before = resource.counter?.value ?? 0;
+      const isWrong = counter !== undefined && counter.value - 1 !== before;
+      const isMiscount = isWrong && !mayHaveRead(client, counter.value - 1, counter.reads, writesKept);
       // An increment is lost if the counter has changed since it was read, whoever holds the lock.
-      const lostUpdate = counter
-        ? counter.value - 1 !== resource.counter?.value
-        : isLostUpdate(client, writer, tenures);
+      const lostUpdate = counter ? isWrong && !isMiscount : isLostUpdate(client, writer, tenures);
       const count = counter && { count: { value: counter.value, expected: counter.accepted } };
       const write = {
         client,
@@ -83,6 +89,7 @@ export function resourceAfter(
         fate: lostUpdate ? "stale" : "accepted",
         greatest: null,
         ...count,
+        ...(isMiscount && { miscount: { before } }),
       } as const;
       return {
         ...resource,

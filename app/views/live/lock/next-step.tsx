@@ -52,18 +52,19 @@ export function NextStep({ lab, config, resource, action, isPrimary = true }: Pr
   );
 }
 
-function Invariant({ resource: { counter, lostUpdates } }: { readonly resource: ResourceView }) {
+function Invariant({ resource: { counter, lostUpdates, writes } }: { readonly resource: ResourceView }) {
   const all = useMessages(LOCK_MESSAGES);
   const messages = counter ? all.counter : all;
   const show = use(ShowPanel);
   const hasDrawers = use(HasDrawers);
-  const verdict = lostUpdates > 0 ? messages.violated(lostUpdates) : messages.holds;
+  const miscounted = writes.some(({ miscount }) => miscount) ? all.counter.miscounted : undefined;
+  const verdict = lostUpdates > 0 ? messages.violated(lostUpdates) : (miscounted ?? messages.holds);
   const count = messages.staleWrites(lostUpdates);
   return (
     <button
       type="button"
       className={css["invariant"]}
-      data-violated={lostUpdates > 0 ? "" : undefined}
+      data-violated={lostUpdates > 0 || miscounted ? "" : undefined}
       aria-label={`${verdict}, ${count}`}
       disabled={!hasDrawers}
       onClick={() => show("history")}

@@ -19,6 +19,7 @@ const HELD: LockSummary = {
   staleWriter: null,
   staleAt: null,
   overwritten: null,
+  miscount: null,
   lab: "etcd-fair",
 };
 const overlapOf = (ms: number) => ({ first: A, second: B, from: MS, to: MS + ms * MS, event: 0, why: "expired" });
@@ -50,7 +51,7 @@ it.each<[Facts, string, string]>([
     "A overwrote B’s update",
     "A read 2, and later wrote 3 over the 4 that B had written meanwhile.",
   ],
-  [OVER, "All clients have exited", "No two clients held it at once."],
+  [OVER, "All clients have exited", "In this run, no two clients held it at once."],
   [{ ...OVER, lab: "optimistic" }, "All clients have exited", ""],
   [{ ...OVER, staleWriter: A }, LOST, "All clients have exited."],
   [{ ...OVER, overlap: overlapOf(99) }, CLAIMED, "A and B, for 0.099 s: no update was lost."],

@@ -10,7 +10,7 @@ type Text = readonly [title: string, detail: string];
 /** A violation stays in the headline, with its cause or the lock's state below it. */
 export function lockHeadline(language: Language, summary: LockSummary): Text {
   const messages = LOCK_MESSAGES[language.lang];
-  const { verdict, staleWriter, overwritten, lost, claimants } = summary;
+  const { verdict, staleWriter, overwritten, miscount, lost, claimants } = summary;
   if (staleWriter !== null && overwritten !== null) {
     const { counter } = LOCK_MESSAGES[language.lang];
     const [who, other] = [clientName(staleWriter), clientName(overwritten.client)];
@@ -18,6 +18,11 @@ export function lockHeadline(language: Language, summary: LockSummary): Text {
   }
   const [state, detail] = stateText(language, summary);
   if (!wentWrong(summary) || (verdict.is === "overlap" && lost === 0)) return [state, detail];
+  if (miscount !== null && staleWriter === null && summary.overlap === null)
+    return [
+      messages.counter.miscount(clientName(miscount.client), miscount.wrote, miscount.before),
+      messages.counter.addsOne,
+    ];
   const title =
     staleWriter === null ? messages.verdictWentWrong(claimants) : messages.verdictStaleWrite(clientName(staleWriter));
   return [title, verdict.is === "over" && summary.overlap !== null ? detail : state + messages.stop];
@@ -28,7 +33,8 @@ export function stateText(language: Language, summary: LockSummary): Text {
   return [verdictText(language, summary), detailText(language, summary)];
 }
 
-export const wentWrong = ({ overlap, staleWriter }: LockSummary): boolean => overlap !== null || staleWriter !== null;
+export const wentWrong = ({ overlap, staleWriter, miscount }: LockSummary): boolean =>
+  overlap !== null || staleWriter !== null || miscount !== null;
 
 function verdictText({ lang, find }: Language, { verdict, awaited, lab }: LockSummary): string {
   const messages = LOCK_MESSAGES[lang];

@@ -30,6 +30,8 @@ export interface LockSummary {
   readonly staleAt: Micros | null;
   /** For a counter: that write's value, and the client and value of the write that it replaced. */
   readonly overwritten: { readonly wrote: number; readonly client: ProcessId; readonly value: number } | null;
+  /** The first write of a user's program that did not add one to the counter. */
+  readonly miscount: { readonly client: ProcessId; readonly wrote: number; readonly before: number } | null;
   readonly lab: string;
 }
 
@@ -58,8 +60,14 @@ export function summaryOf(lab: LabView, at: Micros, incident: ResourceWrite | nu
     staleWriter: stale?.client ?? null,
     staleAt: stale?.at ?? null,
     overwritten: overwrittenBy(stale?.event, lab),
+    miscount: miscountIn(lab),
     lab: lab.lab,
   };
+}
+
+function miscountIn({ resource }: LabView): LockSummary["miscount"] {
+  const { client, count, miscount } = resource?.writes.find((write) => write.miscount) ?? {};
+  return client && count && miscount ? { client, wrote: count.value, before: miscount.before } : null;
 }
 
 function overwrittenBy(event: number | undefined, { resource }: LabView): LockSummary["overwritten"] {

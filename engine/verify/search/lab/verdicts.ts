@@ -96,8 +96,10 @@ export function shutOutIn({ lab, history, injected, events }: FinishedRun): LabF
 }
 
 export function staleWriteIn({ resource }: LabView): LabFailure | null {
-  const write = resource?.writes.find(({ fate }) => fate === "stale");
+  const write = resource?.writes.find(({ fate, miscount }) => fate === "stale" || miscount);
   if (write === undefined) return null;
+  if (write.miscount)
+    return { kind: "stale-write", at: write.at, client: write.client, other: null, cause: "miscount" };
   const earlier = resource?.writes.findLast(({ fate, event }) => fate !== "refused" && event < write.event);
   const cause = write.count === undefined ? "overwrite" : "lost-increment";
   return { kind: "stale-write", at: write.at, client: write.client, other: earlier?.client ?? null, cause };

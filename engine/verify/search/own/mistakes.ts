@@ -19,7 +19,7 @@ export function diagnose(run: Run): RunDiagnosis {
   const { secondSection } = run;
   const shared = secondSection && sharedSectionIn(run, run.injected);
   // The other rules take a process for one holder, so they stop where it becomes two.
-  const [mistake = null] = [...rules.mistakesOf(run), ...halfFenced(run), ...unexplained]
+  const [mistake = null] = [...rules.mistakesOf(run), ...halfFenced(run), ...miscounts(run), ...unexplained]
     .filter(({ at, cause }) => at < (secondSection?.at ?? Infinity) || cause === "shared-token")
     .concat(shared ? sharedMistake(run, secondSection) : [])
     .sort((a, b) => a.at - b.at);
@@ -59,6 +59,15 @@ export function sharedSectionIn(ledger: Ledger | undefined, injected: Run["injec
   return injected.some((fault) => fault.at <= at)
     ? null
     : { kind: "overlap", at, client, other: client, cause: "same-process" };
+}
+
+/** No lock is to blame for a write that does not add one. */
+function miscounts(run: Run): Mistake[] {
+  const write = run.history.resource?.writes.find(({ miscount }) => miscount);
+  if (write === undefined) return [];
+  const { at, client } = write;
+  const line = lastRequest(run, client, at, ({ name }) => name === "write")?.line ?? 0;
+  return [{ kind: "unexplained", failure: "stale-write", cause: "miscount", at, client, line }];
 }
 
 /** An increment is lost because a client that has a token left it out of a read or a write. */
