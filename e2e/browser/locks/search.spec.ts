@@ -260,3 +260,18 @@ test("settings that fail without a fault give a counterexample without one", asy
   await button(page, "Step through it").click();
   await expect(page.getByRole("heading", { name: "A and B both think they hold the lock" })).toBeVisible();
 });
+
+test(
+  "the button searches an unfenced story, says what it changed, and its run is unfenced too",
+  variantOf("an unchanged lock shows its recorded verdicts"),
+  async ({ page }) => {
+    test.slow();
+    await page.goto("/?sandbox&story=pause-open-write");
+    await button(page, "Find a failure").click();
+    await expect(page.getByText(/^The search differs from your setup: a counter replaces the file/)).toBeVisible();
+    await finished(page);
+    await page.getByRole("button", { name: /^Client pause, Counter stays right: Violated/ }).click();
+    await button(page, "Step through it").click();
+    await expect(page.getByRole("combobox", { name: "Check fencing tokens" })).toHaveValue("off");
+  },
+);
