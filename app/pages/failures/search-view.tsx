@@ -81,7 +81,7 @@ export function SearchView({ spec, changes, picker, onLab, onBack }: Props) {
   const pass = findings[part] ?? findings.singles;
 
   const card = useMemo(() => (results === null ? [] : reportCardOf(results)), [results]);
-  const recorded = useMemo(() => recordedCells(spec), [spec]);
+  const recorded = useMemo(() => recordedCells(spec.seed, spec.config.lab), [spec]);
   const shownCard = findings.singles.status === "running" ? withRecorded(card, recorded) : card;
   const showsRecorded = !isByLine && other === "" && shownCard.some((cell) => "isRecorded" in cell);
   const worst = results ? openingCell(card, results.plan) : undefined;

@@ -18,9 +18,9 @@ import { searchInPool } from "./worker.ts";
 
 export type LabSpec = RunSpec & { readonly config: { readonly lab: LabConfig } };
 
-/** The search of another lab with the same seed, network and disks. */
-export const specFor = ({ seed, config }: Pick<RunSpec, "seed"> & Partial<RunSpec>, lab: LabConfig): LabSpec =>
-  withLab({ seed, config: config ?? labRunConfig(lab) }, searchedLab(lab));
+/** The search of another lab with the same seed. */
+export const specFor = ({ seed }: Pick<RunSpec, "seed">, lab: LabConfig): LabSpec =>
+  withLab({ seed, config: labRunConfig(lab) }, searchedLab(lab));
 
 /** `pairs` exists once the user has widened the search. */
 export interface Findings {

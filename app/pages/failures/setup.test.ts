@@ -17,7 +17,6 @@ import { defaultLab, recordedCells } from "../../../engine/verify/search/default
 import { failureOf, madeUpResults, madeUpRun } from "../../../engine/verify/search/testing.ts";
 import { findValueOf, searchedFencing } from "../../shared/url/find.ts";
 import { applyDelta, EMPTY_MIRROR } from "../../shared/view/mirror.ts";
-import { specFor } from "./search.ts";
 import { type Setup, setupOf } from "./setup.ts";
 
 const fair = (fencing: Fencing): LabConfig => defaultLab("etcd-fair-mended", fencing);
@@ -59,23 +58,24 @@ it.each(["etcd-fair-mended", "redis-token-published", "zookeeper-mended", "pg-ta
   "an untouched %s is searched as it is, and has its recorded card",
   async (program) => {
     const { spec, changes } = await clicked(defaultLab(program, "off"));
-    expect([changes, recordedCells(spec).length]).toEqual([[], 24]);
+    expect([changes, recordedCells(spec.seed, spec.config.lab).length]).toEqual([[], 24]);
   },
 );
 
-it("the network and Raft's settings are searched, also after another choice on the card", async () => {
-  const quality = { ...labRunConfig(fair("off")).network, latencyMax: 40 * MS, lossPerMillion: 5_000 };
-  const settings = { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] };
-  const { spec, changes } = await clicked(fair("off"), { type: "network", quality }, { type: "settings", settings });
-  const expected = { network: quality, preVote: false, checkQuorum: false };
-  expect([spec.config, changes]).toMatchObject([expected, []]);
-  expect(specFor(spec, withServers(fair("reads"), 5)).config).toMatchObject({ ...expected, members: 5 });
+const QUALITY = { ...labRunConfig(fair("off")).network, lossPerMillion: 5_000 };
+const SETTINGS = { preVote: true, checkQuorum: true, readOnly: "safe", broken: [] };
+
+it.each([
+  ["network", { type: "network", quality: QUALITY }],
+  ["raft", { type: "settings", settings: { ...SETTINGS, preVote: false } }],
+  ["raft", { type: "settings", settings: { ...SETTINGS, readOnly: "lease-based" } }],
+])("says that it resets the %s after %j", async (change, command) => {
+  expect((await clicked(fair("off"), command)).changes).toEqual([change]);
 });
 
-it("names each setting that cannot be searched", async () => {
+it("names each setting of the lab that cannot be searched", async () => {
   const lab = withParams(withClients(withResource(fair("off"), "file"), 2), { again: true });
-  const settings = { preVote: true, checkQuorum: true, readOnly: "lease-based", broken: [] };
-  expect((await clicked(lab, { type: "settings", settings })).changes).toEqual(["counter", "clients", "again", "raft"]);
+  expect((await clicked(lab)).changes).toEqual(["counter", "clients", "again"]);
 });
 
 it.each([

@@ -8,7 +8,7 @@ import {
   withFencing,
   withProgram,
 } from "../../../engine/api/lock-labs.ts";
-import { present, type RunSpec } from "../../../engine/index.ts";
+import { isEqual, present, type RunSpec } from "../../../engine/index.ts";
 import { runsRaft } from "../../shared/view/facts.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import type { SearchMessages } from "../../views/report/messages.ts";
@@ -35,20 +35,20 @@ export function setupOf(source: Source, query: Readonly<Record<"find" | "program
   const chosen = program === undefined ? given : withProgram(given, program);
   const lab = withFencing(searchedLab(chosen), FENCINGS.find((one) => one === query.find) ?? "reads");
   if (program !== undefined) return { spec: withLab({ seed, config: labRunConfig(lab) }, lab), changes: [] };
-  const view = source.view?.lab ? source.view : undefined;
-  const raft = view && runsRaft(view) ? view.settings : undefined;
-  // These settings are commands in the sandbox, so its spec has only their first values.
-  const current = {
-    ...config,
-    ...(view && { network: view.network }),
-    ...(raft && { preVote: raft.preVote, checkQuorum: raft.checkQuorum }),
-  };
-  const hasOtherRaft = raft !== undefined && (raft.readOnly !== "safe" || raft.broken.length > 0);
   return {
     // The spec's `engine` is left out: an older engine knows no counter, and a search has no recorded run to stay true to.
-    spec: withLab({ seed, config: current }, lab),
-    changes: [...changesBetween(given, lab), ...(hasOtherRaft ? (["raft"] as const) : [])],
+    spec: withLab({ seed, config }, lab),
+    changes: [...changesBetween(given, lab), ...(source.view?.lab ? resetsIn(source.view, lab) : [])],
   };
+}
+
+/** A lab always starts with the same network and Raft settings. Only commands change them, and a search repeats none. */
+function resetsIn(view: Mirror, lab: LabConfig): SetupChange[] {
+  const { network, preVote, checkQuorum } = labRunConfig(lab);
+  const hasOtherRaft =
+    runsRaft(view) && !isEqual(view.settings, { preVote, checkQuorum, readOnly: "safe", broken: [] });
+  const resets: (SetupChange | false)[] = [!isEqual(view.network, network) && "network", hasOtherRaft && "raft"];
+  return resets.filter((reset) => reset !== false);
 }
 
 function changesBetween(given: LabConfig, searched: LabConfig): SetupChange[] {

@@ -259,7 +259,8 @@ const EN = {
     counter: "a counter replaces the file",
     clients: "three clients compete",
     again: "each client takes the lock once",
-    raft: "Raft has its default reads and all its rules",
+    network: "the network has its default latency and no loss",
+    raft: "Raft has its default settings",
   },
   changed: (changes: readonly string[]) => `The search differs from your setup: ${changes.join("; ")}.`,
   setupFact: (clients: number, servers: number, ttl: string | null, others: readonly string[]) =>
@@ -487,7 +488,8 @@ const ZH: typeof EN = {
     counter: "用计数器代替文件",
     clients: "有三个客户端竞争",
     again: "每个客户端只加锁一次",
-    raft: "Raft 使用默认的读取方式，并启用全部规则",
+    network: "网络使用默认延迟，也不丢包",
+    raft: "Raft 使用默认设置",
   },
   changed: (changes) => `搜索与你的设置有所不同：${changes.join("；")}。`,
   setupFact: (clients, servers, ttl, others) =>

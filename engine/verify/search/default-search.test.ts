@@ -1,18 +1,15 @@
 import { expect, it } from "vitest";
-import type { LabConfig } from "../../labs/config.ts";
 import { withClients } from "../../labs/form.ts";
-import { labRunConfig } from "../../run/labs.ts";
 import { defaultLab, recordedCells, withRecorded } from "./default-search.ts";
 import { RECORDED_CARDS } from "./recorded-cards.ts";
 import type { PlacedCell } from "./report-card.ts";
 
 const LAB = defaultLab("etcd-fair-published");
-const cellsOf = (seed: number, lab: LabConfig) => recordedCells({ seed, config: labRunConfig(lab) });
 const verdictsOf = (cells: readonly PlacedCell[]) => cells.map(({ verdict }) => verdict);
 
 it.each(Object.entries(RECORDED_CARDS))("%s shows its own recording", (id, { verdicts, unfenced = verdicts }) => {
-  expect(verdictsOf(cellsOf(1, defaultLab(id)))).toEqual(Object.values(verdicts).flat());
-  expect(verdictsOf(cellsOf(1, defaultLab(id, "off")))).toEqual(Object.values(unfenced).flat());
+  expect(verdictsOf(recordedCells(1, defaultLab(id)))).toEqual(Object.values(verdicts).flat());
+  expect(verdictsOf(recordedCells(1, defaultLab(id, "off")))).toEqual(Object.values(unfenced).flat());
 });
 
 it.each([
@@ -23,17 +20,11 @@ it.each([
   ["fenced writes only", 1, defaultLab("etcd-fair-published", "writes")],
   ["a user's program", 1, { ...LAB, system: "own-etcd" as const, variant: "own" }],
 ])("a search with %s has no recording", (_, seed, lab) => {
-  expect(cellsOf(seed, lab)).toEqual([]);
-});
-
-it("a search on another network has no recording", () => {
-  const config = labRunConfig(LAB);
-  const network = { ...config.network, lossPerMillion: 5_000 };
-  expect(recordedCells({ seed: 1, config: { ...config, network } })).toEqual([]);
+  expect(recordedCells(seed, lab)).toEqual([]);
 });
 
 it("a verdict of the search replaces the recorded one, even if they differ", () => {
-  const recorded = cellsOf(1, LAB);
+  const recorded = recordedCells(1, LAB);
   const searched = [
     { row: "none", property: "overlap", verdict: "held" },
     { row: "crash", property: "overlap", verdict: "pending" },
@@ -48,11 +39,11 @@ it("a verdict of the search replaces the recorded one, even if they differ", () 
 
 it("a lab that spells out its defaults is unchanged", () => {
   const clients = LAB.clients.map((client) => ({ ...client, params: {} }));
-  expect(cellsOf(1, { ...LAB, clients, params: { ...LAB.params, again: false } })).toHaveLength(24);
+  expect(recordedCells(1, { ...LAB, clients, params: { ...LAB.params, again: false } })).toHaveLength(24);
 });
 
 it("a recorded exception qualifies only its row's progress", () => {
-  const throwing = cellsOf(1, defaultLab("etcd-txn-published")).filter(({ throws }) => throws);
+  const throwing = recordedCells(1, defaultLab("etcd-txn-published")).filter(({ throws }) => throws);
   expect(throwing.map(({ row, property }) => `${row} ${property}`)).toEqual([
     "pause no-progress",
     "partition no-progress",

@@ -5,8 +5,6 @@ import { declarationOf } from "../../labs/catalog.ts";
 import { type Fencing, fencingOf, type LabConfig, withFencing } from "../../labs/config.ts";
 import { withProgram } from "../../labs/form.ts";
 import { labOf } from "../../labs/cases/parts.ts";
-import type { RunSpec } from "../../run/config.ts";
-import { labRunConfig } from "../../run/labs.ts";
 import { RECORDED_CARDS } from "./recorded-cards.ts";
 import { type CardRow, type PlacedCell, PROPERTIES, type Verdict } from "./report-card.ts";
 
@@ -27,12 +25,11 @@ function spelledOut(lab: LabConfig): LabConfig {
 export type ShownCell = PlacedCell & { readonly isRecorded?: true };
 
 /** Empty unless exactly this search was recorded, because any other setting may change a verdict. */
-export function recordedCells({ seed, config }: RunSpec): ShownCell[] {
-  const lab = present(config.lab, "a lab");
+export function recordedCells(seed: number, lab: LabConfig): ShownCell[] {
   const program = `${lab.system}-${lab.variant}`;
   const card = RECORDED_CARDS[program];
   const fencing = fencingOf(lab);
-  if (card === undefined || seed !== RECORDED_SEED || !isEqual(config, labRunConfig(lab))) return [];
+  if (card === undefined || seed !== RECORDED_SEED) return [];
   if (!isEqual(spelledOut(lab), spelledOut(defaultLab(program, fencing)))) return [];
   const verdicts = { reads: card.verdicts, writes: undefined, off: card.unfenced ?? card.verdicts }[fencing];
   const rows = Object.entries(verdicts ?? {}) as [CardRow, readonly Verdict[]][];

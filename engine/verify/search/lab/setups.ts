@@ -14,6 +14,7 @@ import {
 } from "../../../labs/config.ts";
 import { CONTENDERS, withParams } from "../../../labs/form.ts";
 import type { RunSpec } from "../../../run/config.ts";
+import { labRunConfig } from "../../../run/labs.ts";
 import type { ProcessId } from "../../../bus/command.ts";
 import { SYSTEM_INFO } from "../../../systems/all/about.ts";
 import type { LabSetup, SystemInfo } from "../../../systems/contract/config.ts";
@@ -31,9 +32,9 @@ export interface LabSetupChoice {
   readonly lab: LabConfig;
 }
 
-/** The spec for another lab. It keeps the network, the disks and the settings of Raft. */
+/** The spec for another lab. It keeps the network and the disks, unless the number of servers differs. */
 export function withLab(spec: RunSpec, lab: LabConfig): RunSpec & { readonly config: { readonly lab: LabConfig } } {
-  return { ...spec, config: { ...spec.config, members: lab.servers, lab } };
+  return { ...spec, config: { ...(lab.servers === spec.config.lab?.servers ? spec.config : labRunConfig(lab)), lab } };
 }
 
 /** The clients that use the lock, as opposed to observers, terminals and the clients of other locks. */
