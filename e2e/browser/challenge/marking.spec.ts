@@ -12,8 +12,8 @@ const fileOf = (id: string): Record<string, unknown> =>
 const released = (id: string): string => read(`../../stored/runtime-1/solutions/${id}.link.txt`).trim();
 const rowsOf = (page: Page) => page.locator("tbody tr");
 
-function linkOf(challenge: unknown, answer: unknown): string {
-  const packed = deflateRawSync(JSON.stringify({ challenge, answer })).toString("base64url");
+function linkOf(challenge: unknown, answer: unknown, revision?: number): string {
+  const packed = deflateRawSync(JSON.stringify({ challenge, answer, revision })).toString("base64url");
   return `https://elsewhere.test/?challenge#s=1.${packed}`;
 }
 
@@ -125,7 +125,7 @@ test("a runaway program fails only its row, and cancelled marking continues", as
   await page.goto("./?mark&challenge=no-expiry");
   await paste(
     page,
-    programs.map((lines) => linkOf("no-expiry", lines.join("\n"))),
+    programs.map((lines) => linkOf("no-expiry", lines.join("\n"), 2)),
   );
   await button(page, "Cancel").click();
   await expect(rowsOf(page).last()).toContainText("Not marked yet");

@@ -7,7 +7,7 @@ import type { PlacedCell } from "./report-card.ts";
 const LAB = defaultLab("etcd-fair-published");
 const verdictsOf = (cells: readonly PlacedCell[]) => cells.map(({ verdict }) => verdict);
 
-it.each(Object.entries(RECORDED_CARDS))("%s shows its own recording", (id, { verdicts, unfenced = {} }) => {
+it.each(Object.entries(RECORDED_CARDS))("%s shows its own recording", (id, { verdicts, unfenced = verdicts }) => {
   expect(verdictsOf(recordedCells(1, defaultLab(id)))).toEqual(Object.values(verdicts).flat());
   expect(verdictsOf(recordedCells(1, defaultLab(id, "off")))).toEqual(Object.values(unfenced).flat());
 });

@@ -31,7 +31,7 @@ export function recordedCells(seed: number, lab: LabConfig): ShownCell[] {
   const fencing = fencingOf(lab);
   if (card === undefined || seed !== RECORDED_SEED) return [];
   if (!isEqual(spelledOut(lab), spelledOut(defaultLab(program, fencing)))) return [];
-  const verdicts = { reads: card.verdicts, writes: undefined, off: card.unfenced }[fencing];
+  const verdicts = { reads: card.verdicts, writes: undefined, off: card.unfenced ?? card.verdicts }[fencing];
   const rows = Object.entries(verdicts ?? {}) as [CardRow, readonly Verdict[]][];
   return rows.flatMap(([row, inRow]) =>
     PROPERTIES.map((property, column) => ({
