@@ -8,10 +8,13 @@ import { KeptWork } from "../../shared/kept-work.ts";
 import { readStored, writeStored } from "../../shared/storage.ts";
 import type { Opened } from "./claims.tsx";
 
-/** Moves fit only the revision that they were made in. A key without a revision is the first one's. */
-function keyOf({ source, revision = 1 }: NamedChallenge): string {
+/**
+ * Moves fit only the revision that they were made in, and a key without a revision is the first one's. A repair is
+ * judged again whenever it opens, so all revisions share it.
+ */
+function keyOf({ source, challenge, revision = 1 }: NamedChallenge): string {
   const step = challengeStepId(typeof source === "string" ? source : fingerprintOf(source));
-  return `lockstep-attempt:${step}${revision === 1 ? "" : `@${revision}`}`;
+  return `lockstep-attempt:${step}${revision === 1 || challenge.kind === "fix" ? "" : `@${revision}`}`;
 }
 
 export class SavedAttempts {

@@ -116,6 +116,7 @@ describe("a TTL that blocks the others for long after a crash", { timeout: 120_0
     ["no-expiry", '"EX", 5000', "long-ttl"],
     ["no-expiry", '"EX", 518400', "long-ttl"],
     ["no-expiry", '"PX", 5000000', "long-ttl"],
+    ["no-expiry", '"EX", me === "A" ? 5 : 5000', "long-ttl"],
     ["check-then-set", '"EX", 5000', "long-ttl"],
     ["blind-release", '"EX", 5000', "long-ttl"],
     ["fence-both", "5000", "long-ttl"],

@@ -1,6 +1,6 @@
 /** Judges a "Fix it" challenge by a search: its cells must read "Held", and the clients must still do their work. */
 import { inMicros, type Micros, SECOND } from "../../base/units.ts";
-import { type LabConfig, paramsOf } from "../../labs/config.ts";
+import type { LabConfig } from "../../labs/config.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import type { LabFaultKind, LabTrialResult } from "../../verify/search/lab-types.ts";
 import { hasThrown, type PlacedCell, reportCardOf, type SearchResults } from "../../verify/search/report-card.ts";
@@ -67,9 +67,9 @@ export function judgeRepair({ goals, ttlMax }: FixChallenge, results: SearchResu
 }
 
 function longTtlIn(run: LabTrialResult | undefined, seconds: number | undefined): Shortfall | undefined {
-  const lab = run?.trial.spec.config.lab;
-  if (run === undefined || lab === undefined || seconds === undefined) return undefined;
-  const [ttl, ttlMax] = [Math.max(...lab.clients.map((_, i) => paramsOf(lab, i).ttl)), inMicros(seconds)];
+  if (run === undefined || seconds === undefined) return undefined;
+  // A hold's span is off by the rounding of the server's clock.
+  const [ttl, ttlMax] = [Math.round(run.work.ttl / SECOND) * SECOND, inMicros(seconds)];
   return ttl > ttlMax ? { why: "long-ttl", ttl, ttlMax, run } : undefined;
 }
 

@@ -106,7 +106,7 @@ export function madeUpRun({
     failures: [],
     atRisk: ["overlap"],
     troubles: [],
-    work: { skipped: [], blocked: [], isForced: false, idle: 0 },
+    work: { skipped: [], blocked: [], isForced: false, idle: 0, ttl: 0 },
     ...given,
   };
 }

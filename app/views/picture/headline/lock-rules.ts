@@ -128,10 +128,13 @@ function beginsSteps({ kind, cause }: Leg): boolean {
 export function isStillNews({ view, lab }: LockFacts, at: Micros, client?: ProcessId | null): boolean {
   const askedAt = lab.clients.find(({ id }) => id === client)?.askedAt;
   const changedAt = lab.held.map(({ from, to }) => to ?? from);
-  const toldAt = legsOf(view).findLast(beginsSteps)?.start;
+  const told = legsOf(view).findLast(beginsSteps);
+  // An earlier request keeps its steps for as long as it travels.
+  const travels = legsOf(view).filter(({ chain, kind, stop }) => chain === told?.chain && kind === "forward" && !stop);
+  const toldAt = Math.max(told?.start ?? 0, ...travels.map(({ end }) => end ?? 0));
   // Only a member of a Raft cluster leaves a note when it restarts.
   const repairedAt = Array.from(view.spans.values(), ({ kind, to }) => (kind === "down" ? (to ?? 0) : 0));
-  return Math.max(lastActionAt(view), ...repairedAt, lab.setbackAt ?? 0, askedAt ?? 0, toldAt ?? 0, ...changedAt) <= at;
+  return Math.max(lastActionAt(view), ...repairedAt, lab.setbackAt ?? 0, askedAt ?? 0, toldAt, ...changedAt) <= at;
 }
 
 /** Whether these are the steps of an election, or of a write that an election has cost. */

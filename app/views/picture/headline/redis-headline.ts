@@ -160,7 +160,10 @@ function commandTitle(view: Mirror, { kind, legs }: Chain, lang: Lang): string |
   if (intent === "release")
     return write && write.owner !== write.command?.client ? messages.deletesOther(who, key) : messages.unlocks(who);
   if (name === "GETSET") return messages.overwrites(who);
-  return name?.endsWith("NX") ? (write ? messages.gets : messages.asks)(who) : null;
+  if (!name?.endsWith("NX")) return null;
+  if (write === undefined) return messages.asks(who);
+  // A late copy keeps the steps going after the key is gone again.
+  return view.isInBeat || keyOn(view, primaryOf(view))?.value === write.value ? messages.gets(who) : null;
 }
 
 function twoPrimaries({ view, language: { lang, list }, chain }: LockFacts): Headline | null {

@@ -253,7 +253,9 @@ export class Truth extends RaftRecord {
     if (command && event.type === "console-started") command.code = null;
     if (command && event.type === "console-exit") command.code = event.code;
     if (event.type === "etcd-lease-expired") this.expired.add(event.lease);
-    if (event.type === "etcd-received") this.#askers.set(event.call, clientName(event.client));
+    // Kubernetes's API server asks on behalf of a client that etcd does not know.
+    if (event.type === "etcd-received" && event.client !== process)
+      this.#askers.set(event.call, clientName(event.client));
     if (event.type === "etcd-proposed") this.#askers.set(event.key, this.#askers.get(event.call));
     if (event.type === "etcd-proposed" && call) call.key = event.key;
     if (event.type === "etcd-read-confirmed" && call) call.isConfirmed = true;

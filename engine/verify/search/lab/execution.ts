@@ -165,7 +165,7 @@ export class LabExecution {
         failures: [],
         atRisk: [],
         troubles: [],
-        work: { skipped: [], blocked: [], isForced: false, idle: 0 },
+        work: { skipped: [], blocked: [], isForced: false, idle: 0, ttl: 0 },
       };
     const found = this.monitor.verdicts(this.simulation.now, this.injected);
     // A cut run can show a failure. It cannot show that there is none, or that a client never ends.

@@ -33,5 +33,6 @@ export function workIn(lab: LabConfig, { believed, held, resource }: LabView): W
       turns.some(({ grantedAt }) => grantedAt === undefined) ||
       held.some(({ ending }) => ending === "deleted" || ending === "overwritten"),
     idle: Math.max(0, ...waits),
+    ttl: Math.max(0, ...held.flatMap(({ leases = [] }) => leases.map(({ span }) => span ?? 0))),
   };
 }

@@ -112,7 +112,13 @@ function lastCommand({ view, typed }: Causes): Chain | null {
 }
 
 function justEnded({ view, notable, writes }: Causes): Chain | null {
-  const [latest] = notable.toSorted((a, b) => endOf(b, view) - endOf(a, view));
+  // An election must not come back after the steps of a follower that has caught up since.
+  const hasCaughtUp = notable.some(
+    ({ kind, legs }) => kind === "catch-up" && (legs[0]?.start ?? 0) > view.status.since,
+  );
+  const [latest] = notable
+    .filter(({ kind }) => kind !== "election" || !hasCaughtUp)
+    .toSorted((a, b) => endOf(b, view) - endOf(a, view));
   if (latest === undefined || isBeforeLastAction(latest, view)) return null;
   const endedAt = endOf(latest, view);
   // A trail that stayed beside a newer entry would seem to be about that one.
@@ -149,8 +155,11 @@ function endOf(chain: Chain, view: Mirror): Micros {
 }
 
 /** A member that comes back from a partition may campaign for an old term, until it hears of the current one. */
-function isOutdated([first]: readonly Leg[], { members, candidacies }: Mirror): boolean {
-  const term = (first && members.get(first.from)?.term) ?? 0;
+function isOutdated(legs: readonly Leg[], { members, candidacies }: Mirror): boolean {
+  const [first] = legs;
+  const { term = 0, role } = (first && members.get(first.from)) ?? {};
+  // Late messages keep moving the chain of a winner that has crashed or stepped down since.
+  if (role !== "leader" && ofKind(legs, "propose").length > 0) return true;
   const hasMovedOn = first?.cause?.is === "campaign" && first.cause.term < term;
   return hasMovedOn && candidacies.some((one) => one.outcome === "open" && one.term === term);
 }

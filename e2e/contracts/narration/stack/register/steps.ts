@@ -92,8 +92,12 @@ const RULES = withRaftSteps<Progress>({
   ],
 });
 
-export const stepClaims = ({ steps, chain }: Pick<Shown, "steps" | "chain">, truth: RegisterTruth): Claim[] =>
-  judgeSteps(steps, progressOf(truth, chain?.legs[0]), RULES);
+export function stepClaims({ steps, chain }: Pick<Shown, "steps" | "chain">, truth: RegisterTruth): Claim[] {
+  const [first] = chain?.legs ?? [];
+  // A catch-up also takes over the copies that were already on their way.
+  const start = chain?.kind === "catch-up" ? Math.min(...chain.legs.map((leg) => leg.start)) : first?.start;
+  return judgeSteps(steps, progressOf(truth, first && { ...first, start: start ?? first.start }), RULES);
+}
 
 /** A copy's line reaches its follower only if the copy can, and the line of a lost entry heads for a newer leader. */
 export function copyLines(shown: SceneContent & Pick<Shown, "steps">, truth: RegisterTruth): Claim[] {
