@@ -15,6 +15,7 @@ export const SLIDER_MESSAGES = defineMessages({
     leads: (id: string, term: number) => `Term ${term}: ${id} leads`,
     campaigns: (count: number, term: number) => `Term ${term}: ${count} ${count === 1 ? "candidate" : "candidates"}`,
     waits: (term: number) => `Term ${term}: no leader`,
+    loading: "Simulating this value. The picture still shows the previous one.",
     colon: ": ",
   },
   zh: {
@@ -31,6 +32,7 @@ export const SLIDER_MESSAGES = defineMessages({
     leads: (id, term) => `任期 ${term}：${id} 是领导者`,
     campaigns: (count, term) => `任期 ${term}：${count} 个候选者`,
     waits: (term) => `任期 ${term}：没有领导者`,
+    loading: "正在模拟这个值。画面仍是上一个值的运行。",
     colon: "：",
   },
 });

@@ -75,14 +75,16 @@ export function SliderInput({ player, disabled = false }: Props) {
           )}
         </div>
       </div>
+      <Sentence player={player} isLoading={index !== first} />
+      {/* Right under the track, each name would seem to label the band above it. */}
       <ul className={css["legend"]}>
         {legend.map(({ first: key, tone, title }) => (
           <li key={key} data-tone={tone}>
+            <i aria-hidden />
             <span aria-hidden>{SIGNS[tone]}</span> {of(title)}
           </li>
         ))}
       </ul>
-      <Sentence player={player} />
     </div>
   );
 }
@@ -103,8 +105,8 @@ function zonesOf({ script: { scenes } }: ScriptedStory, values: readonly SliderV
 const withUnits = (text: string): string => text.replaceAll(/(?<=\d) (?=m?s\b)/g, "\u00a0");
 
 /** It is as tall as the longest sentence, so that nothing moves with the slider. */
-function Sentence({ player }: Pick<Props, "player">) {
-  const [strings, { colon }] = [useStoryStrings(), useMessages(SLIDER_MESSAGES)];
+function Sentence({ player, isLoading }: Pick<Props, "player"> & { readonly isLoading: boolean }) {
+  const [strings, { colon, loading }] = [useStoryStrings(), useMessages(SLIDER_MESSAGES)];
   const { of } = strings;
   const scene = useReplayState(({ chapter, scene }) => chapter.scenes[scene]);
   const failed = useReplayState((state) => state.failed);
@@ -117,6 +119,8 @@ function Sentence({ player }: Pick<Props, "player">) {
       <p role="status">
         {failed || !scene ? (
           strings.failed
+        ) : isLoading ? (
+          loading
         ) : (
           <>
             <b data-tone={tone}>{of(scene.title) + (tone ? colon : " ")}</b>

@@ -33,6 +33,27 @@ test("a story leads to its slider, whose picture and sentence follow the keyboar
   await expect(page.getByRole("textbox", { name: /paste/i }).last()).toHaveValue(/control="pause" value="1"/);
 });
 
+test("a value that is still being simulated has no outcome", async ({ page }) => {
+  const engine = Promise.withResolvers<void>();
+  await page.route(/worker[^/]*\.js/, (route) => engine.promise.then(() => route.continue()));
+  await page.goto("/?control=crashes");
+  await expect(sentence(page)).toHaveText(/^The write commits/);
+  await page.getByRole("slider", { name: "2 of 5 members have crashed" }).press("End");
+  await expect(page.getByRole("slider", { name: "4 of 5 members have crashed" })).toBeVisible();
+  await expect(sentence(page)).toHaveText("Simulating this value. The picture still shows the previous one.");
+  engine.resolve();
+  await expect(sentence(page)).toHaveText(/^Nothing commits/);
+});
+
+test("the outcomes’ names stand apart from the track, each beside a sample of its band", async ({ page }) => {
+  await page.goto("/?control=pause");
+  const luck = page.getByRole("listitem").filter({ hasText: "Only by luck" });
+  expect((await boxOf(luck)).y).toBeGreaterThan((await boxOf(sentence(page))).y);
+  const band = page.locator("[data-shown] i[data-tone=warn]").first();
+  const colour = await band.evaluate((element) => getComputedStyle(element).backgroundColor);
+  await expect(luck.locator("i")).toHaveCSS("background-color", colour);
+});
+
 test("the experiment measures 200 crashes, and a point opens its run", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/?control=election-timeout");

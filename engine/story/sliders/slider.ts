@@ -36,7 +36,7 @@ export interface Slider extends Pick<StoryScript, "speed" | "staging">, Pick<Sto
 }
 
 export interface SliderOutcome extends Pick<SliderValue, "tone"> {
-  /** A few words, which are the same for all values with the same outcome. They label that part of the track. */
+  /** A few words, which are the same for all values with the same outcome. They name that part of the track in its legend. */
   readonly verdict: Localized;
   /** Tells apart two verdicts of one tone. Default: the tone. */
   readonly tag?: string;
