@@ -71,6 +71,8 @@ export interface SceneContent extends Moment {
   readonly hops: readonly Hop[];
   /** Replaces the usual ways of all hops. */
   readonly ownRoute?: (hop: Hop) => HopRoute | null;
+  /** Where the store is a table: the column that a hop changes. */
+  readonly columnOf?: ((scene: SceneContent, hop: Hop) => Box) | undefined;
   readonly clock: number;
   readonly first: number;
   readonly members: readonly MemberContent[];

@@ -88,8 +88,9 @@ function fromStore(scene: SceneContent, hop: Hop, cell: Anchor & { is: "cell" })
 }
 
 function toStore(scene: SceneContent, hop: Hop, member: ProcessId, index: number): Path {
+  const column = hop.to.is === "store" && scene.columnOf?.(scene, hop);
   return applyOf(
-    scene.layout,
+    column ? { ...scene.layout, keys: [column] } : scene.layout,
     Math.max(0, laneOf(scene, member)),
     index - scene.first,
     placeOfKey(scene, hop),

@@ -1,27 +1,33 @@
 /** Every member's own value of each key, side by side. A challenge may ask the player to make them differ. */
+import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { clamp } from "../../marks/geometry.ts";
 import { storeOf } from "../../systems/etcd/member-store.ts";
-import { type Face, type Mark, plate } from "../../marks/marks.ts";
+import { type Mark, plate } from "../../marks/marks.ts";
 import { placeIn } from "../../marks/pieces.ts";
 import type { SceneContent } from "../../scene-content.ts";
 import { LESSON_WORDS } from "./messages.ts";
-import { FIRST_REVISION, gridOf } from "./revision-grid.ts";
+import { FIRST_REVISION, type Grid, gridOf, type StoreTable } from "./revision-grid.ts";
 
 const KEYS_MAX = 3;
 const NAME_WIDTH = 70;
 
 /** Null for a store that the list of keys shows better: one with a lease, or with many keys. */
-export function memberValues(scene: SceneContent): (Face & { readonly title: string }) | null {
-  const { view, language } = scene;
+export function memberValues(view: Mirror): StoreTable | null {
   const keys = [...(view.etcd?.keys.keys() ?? [])].sort();
   if (view.etcd?.leases.size !== 0 || keys.length > KEYS_MAX) return null;
+  const gridIn = (scene: SceneContent): Grid =>
+    gridOf(scene, view.memberIds.length, clamp(keys.length, 1, KEYS_MAX) + 2, NAME_WIDTH);
+  return {
+    faceOf: (scene) => valuesFace(gridIn(scene), keys),
+    // The way to the store starts in the log of the member whose store is shown.
+    columnOf: (scene) =>
+      gridIn(scene).columnAt(FIRST_REVISION + view.memberIds.findIndex((id) => id === scene.model.store.member)),
+  };
+}
+
+function valuesFace({ scene, rowAt, cellAt, say, nameWidth }: Grid, keys: readonly string[]) {
+  const { view, language } = scene;
   const messages = LESSON_WORDS[language.lang];
-  const { rowAt, cellAt, say, nameWidth } = gridOf(
-    scene,
-    view.memberIds.length,
-    clamp(keys.length, 1, KEYS_MAX) + 2,
-    NAME_WIDTH,
-  );
   const revisionRow = keys.length + 1;
   const columns = view.memberIds.flatMap((id, i): Mark[] => {
     const { revision, keys: own } = storeOf(view, id).etcd;
@@ -50,5 +56,5 @@ export function memberValues(scene: SceneContent): (Face & { readonly title: str
   const names = [...keys, messages.revision].flatMap((name, i) =>
     placeIn(say([name], nameWidth, "ink"), rowAt(i + 1), "start"),
   );
-  return { part: ["table", "members"], title: messages.eachStore, marks: [...names, ...columns] };
+  return { part: ["table", "members"], title: messages.eachStore, marks: [...names, ...columns] } as const;
 }

@@ -4,6 +4,7 @@ import { leaseModel } from "../../systems/etcd/keys.ts";
 import { latestLeader, storeOf } from "../../systems/etcd/member-store.ts";
 import { leaseBar } from "../../faces/lease.ts";
 import { leaseContent } from "../../scene/key-content.ts";
+import { legsOf } from "../../model/hops.ts";
 import { blend, type Face, type Mark, plate, VACANT_EDGE } from "../../marks/marks.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { badge, placeIn, row, sign } from "../../marks/pieces.ts";
@@ -12,23 +13,39 @@ import type { Wordings } from "../../marks/text-fit.ts";
 import { historyMarks, NUMBERS } from "./key-numbers.ts";
 import { changesIn, type Lesson, renewalOf } from "./lesson.ts";
 import { LESSON_WORDS } from "./messages.ts";
-import { FIRST_REVISION, type Grid, gridOf } from "./revision-grid.ts";
+import { FIRST_REVISION, type Grid, gridOf, type StoreTable } from "./revision-grid.ts";
 
 /** One row has the revisions. The others have three keys and a watch, or one key and its latest lease. */
 const ROWS = 5;
 const NAME_WIDTH = 70;
 const PREFIX_WASH = blend("asking-wash", "70%", "raised");
 
-export function revisionTable(lesson: Lesson, scene: SceneContent): Face {
-  const { model, view, language } = scene;
-  const messages = LESSON_WORDS[language.lang];
-  const { revision, keys, leases } = storeOf(view, model.store.member).etcd;
+export function revisionTable(lesson: Lesson): StoreTable {
   // The columns are those of the whole run, so that none moves while it plays.
   const last = Math.max(FIRST_REVISION + 1, lesson.replay.store?.changes.at(-1)?.revision ?? 0);
   const revisions = Array.from({ length: last - FIRST_REVISION + 1 }, (_, i) => FIRST_REVISION + i);
+  const [rows, names] =
+    lesson.staging.detail === "key-numbers" ? [NUMBERS.rows, NUMBERS.nameWidth] : [ROWS, NAME_WIDTH];
+  const gridIn = (scene: SceneContent): Grid => gridOf(scene, revisions.length, rows, names);
+  return {
+    faceOf: (scene) => tableFace(lesson, gridIn(scene), revisions),
+    columnOf(scene, hop) {
+      const id = legsOf(scene.view).find((leg) => leg.id === hop.id)?.entry;
+      // While an entry is on its way to the store, the view does not have its revision yet.
+      const applied = changesIn(lesson)
+        .flatMap(({ entries }) => entries?.changed ?? [])
+        .findLast((entry) => entry.id === id);
+      return gridIn(scene).columnAt(applied?.revision ?? null);
+    },
+  };
+}
+
+function tableFace(lesson: Lesson, grid: Grid, revisions: readonly number[]): Face {
+  const { scene } = grid;
+  const { model, view, language } = scene;
+  const messages = LESSON_WORDS[language.lang];
+  const { revision, keys, leases } = storeOf(view, model.store.member).etcd;
   const hasNumbers = lesson.staging.detail === "key-numbers";
-  const [rows, names] = hasNumbers ? [NUMBERS.rows, NUMBERS.nameWidth] : [ROWS, NAME_WIDTH];
-  const grid = gridOf(scene, revisions.length, rows, names);
   // The first key's numbers stand under it.
   const placeOf = (i: number): number => i + 1 + (hasNumbers && i > 0 ? NUMBERS.count : 0);
   const { rowAt, cellAt, say, nameWidth } = grid;

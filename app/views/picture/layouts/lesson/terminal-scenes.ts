@@ -1,23 +1,19 @@
 import { present, terminalsOf } from "../../../../../engine/index.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { etcdStack } from "../../systems/etcd/stack.ts";
 import { withNameTags } from "../name-tags.ts";
 import { layoutOf } from "../../scene/layout.ts";
 import { HIDDEN, withRaft } from "../../scene.ts";
 import { raftContent } from "../../scene-content.ts";
 import { replayedCause, type SceneMaker } from "../../replayed-scene.ts";
-import {
-  byLastCommand,
-  terminalCounts,
-  terminalLayout,
-  type TerminalScene,
-  terminalSceneOf,
-} from "../terminals/scene.ts";
+import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
 import { lessonHops } from "./calls.ts";
 import { type Lesson, lessonOf } from "./lesson.ts";
 import { looseHops } from "./loose-hops.ts";
 import { consoleLayout, isCramped, lanesLayout, withoutStore } from "./low-rooms.ts";
 import { memberValues } from "./member-values.ts";
+import type { StoreTable } from "./revision-grid.ts";
 import { revisionTable } from "./revision-table.ts";
 
 /** The scenes of a run on etcd without lock clients. */
@@ -56,17 +52,17 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   // If only one terminal has room, a table's lesson is about the one that is watching.
   const watch = [...store.watches.values()].find(({ state }) => state !== "cancelled");
   const recent = hasTable && watch && layout.cards.length === 1 ? [watch.client] : byLastCommand(store);
-  const whole = terminalSceneOf({ ...parts, layout }, store, { ...options, recent });
+  const table = hasTable ? revisionTable(lesson) : isChallenge ? challengeTable(lesson, view) : null;
+  const whole = terminalSceneOf({ ...parts, layout }, store, { ...options, recent, columnOf: table?.columnOf });
   const solids = [...whole.places.values(), ...layout.keys, layout.heads.store];
   const scene = isLow
     ? { ...whole, wires: [], links: [], faces: { ...whole.faces, raft: HIDDEN } }
     : withNameTags(whole, solids);
-  const table = hasTable ? revisionTable(lesson, scene) : isChallenge && challengeTable(lesson, scene);
-  return { scene: table ? { ...scene, table } : scene, incident };
+  return { scene: table ? { ...scene, table: table.faceOf(scene) } : scene, incident };
 };
 
 /** A challenge about one leased key has its lease's bar, and one about a few values has each member's. */
-function challengeTable(lesson: Lesson, scene: TerminalScene): TerminalScene["table"] | null {
-  const { keys, leases } = present(scene.view.etcd, "a store");
-  return leases.size === 1 && keys.size <= 1 ? revisionTable(lesson, scene) : memberValues(scene);
+function challengeTable(lesson: Lesson, view: Mirror): StoreTable | null {
+  const { keys, leases } = present(view.etcd, "a store");
+  return leases.size === 1 && keys.size <= 1 ? revisionTable(lesson) : memberValues(view);
 }

@@ -22,7 +22,7 @@ import type { Face } from "../../marks/marks.ts";
 import type { Moment } from "../../scene/moment.ts";
 import { boxAt } from "../../scene/routes.ts";
 import { type Scene, withRaft } from "../../scene.ts";
-import { raftContent, type SceneOptions } from "../../scene-content.ts";
+import { raftContent, type SceneContent, type SceneOptions } from "../../scene-content.ts";
 import {
   CHIP_TYPE,
   type ChipContent,
@@ -42,7 +42,7 @@ export interface TerminalScene extends Scene {
   readonly table?: Face & { readonly title?: string };
 }
 
-export interface TerminalOptions extends SceneOptions {
+export interface TerminalOptions extends SceneOptions, Pick<SceneContent, "columnOf"> {
   /** The latest first. Default: by their last commands. */
   readonly recent?: readonly ProcessId[];
   readonly enlarged?: ProcessId | null;
@@ -117,6 +117,7 @@ export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: Termina
   );
   const content = {
     ...raftContent(moment, large ? { ...options, chain: null, hops: [], isRaftCovered: true } : options),
+    columnOf: options.columnOf,
     places: placesOf([...terminals, ...chips.chips, ...chips.hiddenChips]),
     wires: large ? [] : wireContents(view, placesOf([...terminals, ...wired]), layout, idle),
   };
