@@ -32,7 +32,9 @@ export function foldedScene({ lesson, details, ...moment }: FoldedMoment, lab: L
   const { model, layout, view } = moment;
   const usual = lockContent(moment, lab, options);
   const places = keyPlaces(usual);
-  const first = Math.max(1, model.lanes.last);
+  // The steps of a write stand on the one entry that is shown, also once a later entry has followed it.
+  const { kind, entry } = options.chain ?? {};
+  const first = (kind === "write" || kind === "expiry" ? entry?.index : undefined) ?? Math.max(1, model.lanes.last);
   const isTelling = ({ look }: LinkContent): boolean => look !== "idle" && look !== "down";
   const scene: SceneContent = {
     ...usual,

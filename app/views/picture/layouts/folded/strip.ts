@@ -1,4 +1,4 @@
-/** The folded Raft: the members in a row on a tray, and the latest entry of the member whose store is shown. */
+/** The folded Raft: the members in a row on a tray, and one entry of the member whose store is shown. */
 import { runsRaft } from "../../../../shared/view/facts.ts";
 import { hopOf } from "../../model/hops.ts";
 import { memberFace } from "../../faces/member.ts";
@@ -14,14 +14,15 @@ import { say, typeOf } from "./lettering.ts";
 import { FOLDED_WORDS } from "./messages.ts";
 
 export function stripFaces(scene: SceneContent, raft: RaftFaces, tray: Box): RaftFaces {
-  const { layout, members, model, view, language } = scene;
+  const { layout, members, model, view, language, first } = scene;
   const { log, stair, radius, slotKind } = layout;
   const shown = log.columns === 0 ? undefined : (raft.logs.find(({ id }) => id === model.store.member) ?? raft.logs[0]);
   const count = runsRaft(view) ? members.find(({ id }) => id === shown?.id)?.count : null;
   const last = laneAt(layout, members.length - 1).disc;
+  const latest = first < model.lanes.last ? "" : FOLDED_WORDS[language.lang].latest;
   const label = say(
     scene,
-    [count ? `${count.figure[0]} ${count.what[0]}` : FOLDED_WORDS[language.lang].latest, count?.figure[0] ?? "", ""],
+    [count ? `${count.figure[0]} ${count.what[0]}` : latest, count?.figure[0] ?? "", ""],
     typeOf(14),
     count?.tone === "danger" ? "danger-ink" : "ink-3",
     log.x - 10 - (last.x + stair.x - radius),
