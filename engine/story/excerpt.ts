@@ -41,7 +41,10 @@ export function replayOf(
   const wantsHops = (hasStack || spec.config.lab === undefined) && isPictured(spec);
   const options = { origin, from, to, wantsHops, violation: () => live.checks.violation };
   const views = wantsHops || hasViews ? new ViewsRecorder(registry, spec, options) : undefined;
-  const recorder = new ReplayRecorder(registry.parts(spec.config, null, spec.engine), origin, { from, to });
+  const recorder = new ReplayRecorder(registry.parts(spec.config, null, spec.engine), spec.config.lab, origin, {
+    from,
+    to,
+  });
   live.listener = (event) => {
     views?.add(event);
     state.add(event);

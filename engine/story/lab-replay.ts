@@ -18,7 +18,12 @@ export interface LabReplay {
   readonly system: string;
   /** The servers of a system without leader election. Empty for Raft-based systems. */
   readonly hosts: Track<readonly HostSample[]>;
-  readonly row: Track<VersionedRow | null>;
+  readonly row: Track<RowSample | null>;
+}
+
+export interface RowSample extends VersionedRow {
+  /** Set while the count is wrong: the number of increments that the clients have completed. */
+  readonly expected?: number;
 }
 
 /** The details of a run of at most two clients and three servers, if its lock has a `close-up.ts`. */

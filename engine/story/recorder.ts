@@ -17,6 +17,7 @@ import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
 import { CloseUpRecorder } from "./recorders/close-up.ts";
 import { isCrowded } from "./recorders/program-sample.ts";
+import type { LabConfig } from "../labs/config.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
 import { ServersRecorder } from "./recorders/servers.ts";
 import { StoreRecorder } from "./recorders/store.ts";
@@ -50,7 +51,7 @@ export class ReplayRecorder {
    * @param own for a user's own run, the span to record on the story's clock. Earlier events are recorded at its start.
    *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
    */
-  constructor(parts: Parts, startsAt: Micros, own?: TimeSpan, isDetailed = false) {
+  constructor(parts: Parts, lab: LabConfig | undefined, startsAt: Micros, own?: TimeSpan, isDetailed = false) {
     this.#isDetailed = isDetailed;
     this.#own = own;
     this.#startsAt = startsAt;
@@ -59,7 +60,7 @@ export class ReplayRecorder {
       own === undefined ? Number.POSITIVE_INFINITY : LOG_COLUMNS_MAX,
       isDetailed,
     );
-    this.#programs = new ProgramsRecorder(startsAt);
+    this.#programs = new ProgramsRecorder(startsAt, lab);
     const closeUp = parts.closeUp?.();
     this.#closeUp = closeUp && new CloseUpRecorder(closeUp, parts, startsAt);
     this.#store = new StoreRecorder(own !== undefined);

@@ -2,11 +2,10 @@
 import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import { cutsAt, leaderAt, spansAt } from "../../trace/account.ts";
-import type { VersionedRow } from "../../trace/lab-view.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import { isIsolated } from "../../trace/quorum.ts";
 import { BELIEFS, covers } from "../../trace/spans.ts";
-import type { HostSample, ProgramSample } from "../lab-replay.ts";
+import type { HostSample, ProgramSample, RowSample } from "../lab-replay.ts";
 import { type Replay, valueAt } from "../replay.ts";
 
 export const programReplayOf = ({ programs }: Replay, who: ProcessId) => programs.find(({ id }) => id === who);
@@ -56,7 +55,7 @@ export function observedBy(
   return { text, whom: account.clients.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
 
-export function rowAt({ lab }: Replay, at: Micros): VersionedRow | null {
+export function rowAt({ lab }: Replay, at: Micros): RowSample | null {
   return lab === undefined ? null : valueAt(lab.row, at);
 }
 

@@ -1,15 +1,19 @@
 /** Records the lock-lab part of a replay: the client programs and the lock queue. */
 import { isEqual } from "../../base/share.ts";
+import { present } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ViewSample } from "../../run/fold/fold.ts";
 import { backingSystemOf, declarationOf, type LabSystem } from "../../labs/catalog.ts";
+import type { LabConfig } from "../../labs/config.ts";
 import type { MessageId, ProcessId } from "../../bus/command.ts";
 import type { TraceEvent } from "../../bus/events.ts";
 import { SYSTEM_INFO } from "../../systems/all/about.ts";
-import { checksTokens, type LabClientView, type LabView, type VersionedRow } from "../../trace/lab-view.ts";
+import { checksTokens, type LabClientView, type LabView } from "../../trace/lab-view.ts";
 import type { Flight } from "../../trace/view.ts";
+import type { Checker } from "../../verify/checkers/checker.ts";
+import { counterChecker } from "../../verify/checkers/counter.ts";
 import type { State } from "../../verify/state.ts";
-import type { ClientServerMessage, HostSample, ProgramSample } from "../lab-replay.ts";
+import type { ClientServerMessage, HostSample, ProgramSample, RowSample } from "../lab-replay.ts";
 import type { QueueChange, Replay } from "../replay.ts";
 import { LineTracker } from "./line-tracker.ts";
 import { hostsOf, inCrowd, isCrowded, variablesOf, sampleOf } from "./program-sample.ts";
@@ -35,19 +39,22 @@ export class ProgramsRecorder {
   readonly #programs = new Map<ProcessId, ProgramTracks>();
   readonly #fenced: TrackWriter<boolean> = [];
   readonly #hosts: TrackWriter<readonly HostSample[]> = [];
-  readonly #row: TrackWriter<VersionedRow | null> = [];
+  readonly #row: TrackWriter<RowSample | null> = [];
   readonly #queueChanges: QueueChange[] = [];
   readonly #lineTracker = new LineTracker();
+  readonly #counter: Checker | undefined;
   #lab: LabView | undefined;
   #seen: unknown = null;
   #now: Micros = 0;
 
-  constructor(startsAt: Micros) {
+  constructor(startsAt: Micros, config: LabConfig | undefined) {
     this.#startsAt = startsAt;
+    this.#counter = config && counterChecker(() => present(this.#lab, "a sampled lab"), config);
   }
 
   add(traced: TraceEvent): void {
     this.#lineTracker.add(traced);
+    this.#counter?.add?.(traced);
   }
 
   sample(frame: ViewSample, logs: State["logs"]): void {
@@ -65,10 +72,15 @@ export class ProgramsRecorder {
   #recordLab(lab: LabView, frame: ViewSample, logs: State["logs"]): void {
     this.#lab = lab;
     appendIfChanged(this.#hosts, this.#now, hostsOf(lab));
-    appendIfChanged(this.#row, this.#now, lab.row ?? null);
+    appendIfChanged(this.#row, this.#now, lab.row === undefined ? null : this.#judged(lab.row));
     const seen = [lab.clients, lab.queue, lab.row];
     if (!isEqual(seen, this.#seen)) for (const client of lab.clients) this.#recordProgram(client, lab, frame, logs);
     this.#seen = seen;
+  }
+
+  #judged(row: RowSample): RowSample {
+    const result = this.#counter?.result(this.#now);
+    return typeof result === "object" ? { ...row, expected: Number(result.figures?.["added"]) } : row;
   }
 
   replay(): Pick<Replay, "programs" | "fenced" | "queueChanges" | "lab"> {

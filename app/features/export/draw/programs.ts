@@ -157,10 +157,12 @@ function factsOf(style: DrawStyle, { replay, at, highlight, labels }: StageFrame
   const strings = stringsFor(style.strings, replay);
   const holders = holderNames(strings, replay, at);
   const row = rowAt(replay, at);
+  const wrong = row?.expected === undefined ? "" : ` · ${strings.shouldBe(String(row.expected))}`;
   const facts: Fact[] = [
     {
       part: "lock",
-      name: row === null ? strings.theLock : `${strings.theLock} · ${strings.lab.version(row.version)}`,
+      name: row === null ? strings.theLock : `${strings.theLock} · ${strings.lab.version(row.version)}${wrong}`,
+      isAnomaly: wrong !== "",
       is: row?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders)),
     },
   ];

@@ -27,9 +27,15 @@ export function LockStatusBadge() {
   const highlighted = useHighlight();
   const goal = replay.account.subject as LabGoal;
   if (goal === "counter") return null;
+  const expected = row?.expected;
   const shackle = holders === "" ? "M4.5 10V7a5.5 5.5 0 0 1 10.5-2" : "M4.5 10V7a5.5 5.5 0 0 1 11 0v3";
   return (
-    <p className={css["lock"]} data-goal={goal} data-highlighted={highlighted("lock")}>
+    <p
+      className={css["lock"]}
+      data-goal={goal}
+      data-wrong={expected === undefined ? undefined : ""}
+      data-highlighted={highlighted("lock")}
+    >
       <svg viewBox="0 0 20 24" aria-hidden>
         {goal === "lock" ? <rect y="10" width="20" height="14" rx="3" /> : null}
         <path d={goal === "lock" ? shackle : SIGNS[goal]} />
@@ -37,6 +43,7 @@ export function LockStatusBadge() {
       <span>
         {strings.theLock} <b>{row?.value ?? (holders === "" ? strings.lockFree : strings.lockOf(holders))}</b>
         {row === null ? null : <small>{strings.lab.version(row.version)}</small>}
+        {expected === undefined ? null : <em>{strings.shouldBe(String(expected))}</em>}
       </span>
     </p>
   );
