@@ -102,7 +102,9 @@ test("ZooKeeper's holder stops after the leader's crash, in an election without 
   await expectKeys(page, /A’s znode: holder, lock_0000000000.*B’s znode: 2nd/);
   await button(page, "Crash the leader").click();
   await expect(headline(page)).toContainText("A is disconnected, and stops. Its znode stays.", SLOW);
-  await expect(page.getByRole("main")).toContainText(/the leader is gone.*a majority elects.*clients reconnect/);
+  await expect(page.getByRole("main")).toContainText(
+    /the leader is gone.*(?:look for another|a majority elects).*clients reconnect/,
+  );
   await expect(page.locator("[data-picture]")).not.toContainText(/term|vote/i);
 
   await page.emulateMedia({ reducedMotion: "reduce" });

@@ -107,14 +107,14 @@ test.describe("at Auto", () => {
     expect(await takeSteps()).toEqual([
       "a timer runs out",
       "n5 asks for votes",
-      "a majority votes",
+      "waiting for votes",
       "n5 leads, and commits a no-op",
     ]);
     const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
     expect(words.length, words.join(" ")).toBeLessThanOrEqual(195);
     await press(page, "Write x=1");
     await expectRest(10);
-    expect(await takeSteps()).toEqual(["A sends x=1", "the leader copies", "a majority commits", "n5 answers"]);
+    expect(await takeSteps()).toEqual(["A sends x=1", "the leader copies", "waiting for a majority", "n5 answers"]);
   });
 });
 

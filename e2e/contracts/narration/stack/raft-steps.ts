@@ -101,8 +101,10 @@ const RAFT_STEPS: StepRules<RaftProgress> = {
       ({ truth, from, hasWon, isCommitted }, id) =>
         given(hasWon ? id === from && truth.member(id)?.role === "leader" : !id, isCommitted),
     ],
+    [/waiting for votes/, ({ hasWon }) => given(!hasWon, false)],
     [/the leader copies/, ({ isCopied }) => isCopied],
     [/a majority commits/, ({ isCommitted }) => isCommitted],
+    [/waiting for a majority/, ({ isCommitted }) => given(!isCommitted, false)],
   ],
   // A follower may need several copies.
   early: [

@@ -23,7 +23,7 @@ export function tokenWords(view: Mirror, lang: Lang, hop: Hop, legs: readonly Le
       return { look: "cause", glyph: null, text: isQueue ? messages.whoIsFirst : messages.read };
     case "answer":
       if (view.lab === null) return { look: "cause", glyph: null, text: messages.answer };
-      return { look: "cause", glyph: "key", text: isQueue && isFirstInQueue ? messages.youAre : "" };
+      return { look: "cause", glyph: "key", text: isQueue && isFirstInQueue ? messages.youAreFirst : "" };
     case "unblock":
       return { look: "cause", glyph: null, text: messages.unblock };
     case "notify":

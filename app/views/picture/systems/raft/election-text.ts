@@ -16,6 +16,7 @@ export const ELECTION_MESSAGES = defineMessages({
     timers: (count: number) => `${count} timers run out`,
     rivals: (names: string) => `${names} ask for votes`,
     votes: "a majority votes",
+    votesNow: "waiting for votes",
     votesFailed: "no majority: they will try again",
     leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
   },
@@ -28,6 +29,7 @@ export const ELECTION_MESSAGES = defineMessages({
     timers: (count) => `${count} 个计时器到期`,
     rivals: (names) => `${names} 请求投票`,
     votes: "多数派投票",
+    votesNow: "等待选票",
     votesFailed: "没有多数：将再次选举",
     leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
   },
@@ -58,7 +60,7 @@ export function electionText(
     case "campaigns":
       return rivals.length > 1 ? messages.rivals(list(rivals.sort())) : messages.campaigns(candidate);
     case "votes":
-      return isInVain ? messages.votesFailed : messages.votes;
+      return isInVain ? messages.votesFailed : state === "now" ? messages.votesNow : messages.votes;
     default:
       return messages.leads(candidate);
   }

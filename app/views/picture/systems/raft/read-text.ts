@@ -11,6 +11,7 @@ export const READ_MESSAGES = defineMessages({
     consults: (member: string) => `${member} asks the leader`,
     consultsStuck: (member: string) => `${member} reaches no leader`,
     confirms: "a majority confirms the leader",
+    confirmsNow: "the leader asks a majority",
     confirmsStuck: "no majority confirms the leader",
     answers: (member: string) => `${member} answers`,
     answersAlone: (member: string) => `${member} answers alone, and asks no leader`,
@@ -22,6 +23,7 @@ export const READ_MESSAGES = defineMessages({
     consults: (member) => `${member} 询问领导者`,
     consultsStuck: (member) => `${member} 联系不到领导者`,
     confirms: "多数派确认领导者",
+    confirmsNow: "领导者询问多数派",
     confirmsStuck: "没有多数派确认领导者",
     answers: (member) => `${member} 答复`,
     answersAlone: (member) => `${member} 独自答复，不问领导者`,
@@ -42,7 +44,8 @@ export function readText(
   const isInVain = state === "stuck" || state === "failed";
   if (name === "reads") return isInVain ? REPLICATION_MESSAGES[lang].askStuck(who) : messages.reads(who, first.to);
   if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(first.to);
-  if (name === "confirms") return isInVain ? messages.confirmsStuck : messages.confirms;
+  if (name === "confirms")
+    return isInVain ? messages.confirmsStuck : state === "now" ? messages.confirmsNow : messages.confirms;
   if (isInVain) return state === "stuck" ? messages.answerStuck : messages.answerFailed;
   return (first.cause?.is === "read" && first.cause.isLinearizable ? messages.answers : messages.answersAlone)(
     first.to,

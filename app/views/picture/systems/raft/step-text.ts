@@ -14,6 +14,7 @@ export const REPLICATION_MESSAGES = defineMessages({
     copies: "the leader copies",
     copiesStuck: "no copy gets through",
     commits: "a majority commits",
+    commitsNow: "waiting for a majority",
     commitsStuck: "no majority has confirmed it",
     lost: "a newer leader’s log lacks it",
     resends: (id: string) => `the leader sends ${id} what it missed`,
@@ -27,6 +28,7 @@ export const REPLICATION_MESSAGES = defineMessages({
     copies: "领导者复制条目",
     copiesStuck: "副本发不出去",
     commits: "多数派提交",
+    commitsNow: "等待多数派确认",
     commitsStuck: "还没有多数派确认",
     lost: "新领导者的日志里没有它",
     resends: (id) => `领导者给 ${id} 补发缺少的条目`,
@@ -48,8 +50,9 @@ export function replicationText(
   const isStuck = state === "stuck";
   if (name === "asks" && kind === "write") return (isStuck ? messages.askStuck : messages.asks)(nameOf(first.from));
   if (name === "copies") return isStuck ? messages.copiesStuck : messages.copies;
-  if (name === "commits") return isStuck ? messages.commitsStuck : messages.commits;
-  return null;
+  if (name !== "commits") return null;
+  // The current step is highlighted, and would read as a fact beside a count that is still short of a majority.
+  return isStuck ? messages.commitsStuck : state === "now" ? messages.commitsNow : messages.commits;
 }
 
 export function catchUpText({ name }: ChainStep, { legs: [first] }: Chain, _view: Mirror, { lang }: Language): string {

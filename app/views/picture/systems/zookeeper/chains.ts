@@ -8,6 +8,7 @@ import { type Chain, type ChainStep, isApplied, type StepModel, stepsOf, wakingL
 import { letterOf } from "../../model/client-model.ts";
 import { type Hop, legsOf } from "../../model/hops.ts";
 import type { TokenWords } from "../../model/content.ts";
+import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { chooseChain, hasChangedLeader } from "../raft/choose-chain.ts";
 import { catchUpText, replicationText } from "../raft/step-text.ts";
 import { loggedWriteChain } from "../raft/write-chain.ts";
@@ -110,8 +111,9 @@ export function zooKeeperSteps(chain: Chain, view: Mirror, language: Language): 
 }
 
 function electionText({ name }: ChainStep, _chain: Chain, { status }: Mirror, { lang }: Language): string {
-  const { gone, elects, reconnect } = ZOOKEEPER_MESSAGES[lang];
-  return name === "silence" ? gone : name === "votes" ? elects(status.leader ?? undefined) : reconnect;
+  const { gone, looks, elects, reconnect } = ZOOKEEPER_MESSAGES[lang];
+  if (name === "votes") return status.leader === null ? looks : elects(status.leader);
+  return name === "silence" ? gone : reconnect;
 }
 
 function writeText(step: ChainStep, chain: Chain, view: Mirror, { lang }: Language): string {
@@ -148,7 +150,7 @@ export function zooKeeperToken(view: Mirror, lang: Lang, { id, kind }: Hop, legs
   if (kind === "notify" || kind === "read") return { look: "cause", glyph: null, text };
   if (kind === "answer" || cause === "catch-up") {
     const isFirst = view.lab?.queue[0]?.client === to;
-    return { look: "cause", glyph: "key", text: isFirst ? ZOOKEEPER_MESSAGES[lang].youAreFirst : "" };
+    return { look: "cause", glyph: "key", text: isFirst ? PICTURE_MESSAGES[lang].hops.youAreFirst : "" };
   }
   const { verb, glyph, name } = zooKeeperWords(meaningOfChain(view, legs), lang);
   return { look: cause === "expiry" ? "expiry" : "cause", glyph, text: `${verb[0]} ${name}` };

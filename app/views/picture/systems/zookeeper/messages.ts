@@ -41,9 +41,9 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
     manyFire: (count: number) => `${count} watches fire`,
     unheard: "the watcher has not heard of it",
     gone: "the leader is gone",
-    elects: (id: string | undefined) => `a majority elects ${id ?? "another"}`,
+    looks: "the servers look for another",
+    elects: (id: string) => `a majority elects ${id}`,
     reconnect: "clients reconnect",
-    youAreFirst: "You are first",
   },
   zh: {
     standIn: ["这里用 Raft 代替 ZooKeeper 的 ZAB。", "这里用 Raft 代替 ZAB。", "Raft 代替 ZAB"],
@@ -84,8 +84,8 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
     manyFire: (count) => `${count} 个监听被触发`,
     unheard: "监听者还没有收到通知",
     gone: "领导者不在了",
-    elects: (id) => (id === undefined ? "多数派另选一个" : `多数派选出 ${id}`),
+    looks: "服务器另寻领导者",
+    elects: (id) => `多数派选出 ${id}`,
     reconnect: "客户端重新连接",
-    youAreFirst: "你排第一",
   },
 });

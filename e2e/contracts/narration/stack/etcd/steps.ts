@@ -120,7 +120,7 @@ const RULES = withRaftSteps<Progress>({
         ),
     ],
     [
-      /a majority confirms the leader/,
+      /a majority confirms the leader|the leader asks a majority/,
       ({ call, since }) => call?.isConfirmed === true || since.some(({ body }) => body.type === "ReadIndexReply"),
     ],
     [

@@ -104,11 +104,11 @@ function tokensFor(sent: Sent, truth: RegisterTruth): string[] {
     case "RequestVote":
       return [body.pre ? "pre-vote-request Would you vote?" : "vote-request Vote for me"];
     case "RequestVoteReply":
-      return body.granted ? [body.pre ? "pre-vote I would" : "vote My vote"] : ["refusal No"];
+      return body.granted ? [body.pre ? "pre-vote I would vote" : "vote My vote"] : ["refusal No"];
     case "ReadIndex":
       return ["index-request How far is committed?"];
     case "ReadIndexReply":
-      return ["index This far"];
+      return ["index Committed this far"];
     case "Heartbeat":
       return body.context === null ? [] : ["check Do I still lead?"];
     case "HeartbeatReply":

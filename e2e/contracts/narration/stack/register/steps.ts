@@ -63,7 +63,7 @@ const RULES = withRaftSteps<Progress>({
       ({ truth, to, hasConsulted, request }, id) =>
         given(id === to && (!!request?.sent?.deliveredAt || truth.member(id)?.role !== "leader"), hasConsulted),
     ],
-    [/a majority confirms the leader/, ({ isConfirmed }) => isConfirmed],
+    [/a majority confirms the leader|the leader asks a majority/, ({ isConfirmed }) => isConfirmed],
     [
       /(n\d) answers( alone, and asks no leader)?/,
       ({ request }, id, alone) =>

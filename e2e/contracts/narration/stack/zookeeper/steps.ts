@@ -53,7 +53,7 @@ const RULES = withRaftSteps<Progress>({
     [/no znode changes|(\w)(?: has a session|’s session ends)/, changesNoZnode],
     [/a watch fires/, () => false],
     [
-      /a majority elects (?:another|(n\d))/,
+      /the servers look for another|a majority elects (n\d)/,
       ({ truth: { leader } }, id) => given(id === leader?.id, leader !== undefined),
     ],
   ],
