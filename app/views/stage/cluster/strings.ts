@@ -6,6 +6,7 @@ export const MEMBERS_EN = {
     learner: "learner",
     candidate: "candidate",
     "pre-candidate": "pre-candidate",
+    looking: "looking",
     outside: "non-member",
     primary: "primary",
     replica: "replica",

@@ -76,6 +76,7 @@ export const ZH: typeof EN = {
     learner: "学习者",
     candidate: "候选者",
     "pre-candidate": "预候选者",
+    looking: "寻主中",
     outside: "非成员",
     primary: "主节点",
     replica: "副本",

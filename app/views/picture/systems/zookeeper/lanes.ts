@@ -29,7 +29,7 @@ function withoutRaft(view: Mirror, member: MemberContent, lang: Lang): MemberCon
   const { id, look, note, count, isAlone } = member;
   const follows = look === "follower" && view.members.get(id)?.leader !== null;
   const isLooking = !follows && ["follower", "pre-vote", "candidate"].includes(look);
-  const role = isLooking ? ZOOKEEPER_MESSAGES[lang].looking : member.role;
+  const role = isLooking ? STORY_MESSAGES[lang].roles.looking : member.role;
   return {
     ...member,
     look: follows ? "neutral" : isLooking ? "candidate" : look,

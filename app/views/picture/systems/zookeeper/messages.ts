@@ -5,7 +5,6 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
   en: {
     standIn: ["Raft stands in for ZooKeeper’s ZAB.", "Raft stands in for ZAB.", "Raft, not ZAB"],
     about: ["Both need a majority.", ""],
-    looking: "looking",
     verbs: {
       open: ["open session", "open"],
       renew: ["reconnect", "reconn."],
@@ -48,7 +47,6 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
   zh: {
     standIn: ["这里用 Raft 代替 ZooKeeper 的 ZAB。", "这里用 Raft 代替 ZAB。", "Raft 代替 ZAB"],
     about: ["两者都需要多数派。", ""],
-    looking: "寻主中",
     verbs: {
       open: ["建立会话", "建立"],
       renew: ["重新连接", "重连"],
