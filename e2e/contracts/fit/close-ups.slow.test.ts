@@ -21,9 +21,10 @@ function lastImageOf({ hasStack: _hasStack, views: _views, ...replay }: Replay):
 
 const COUNTING = ALL_STORIES.filter(({ spec }) => spec.config.lab && goalOf(spec.config.lab.system) === "version");
 
-it.each(COUNTING)("$id marks its count as wrong if it is, and never otherwise", ({ script: _, ...story }) => {
+it.each(COUNTING)("$id marks its count as wrong if it is, and never otherwise", (story) => {
+  const { script: _, ...asCase } = story;
   const replay = replayOf(story);
-  const { ending } = outcomeOf(story, replayOf) as CaseOutcome;
+  const { ending } = outcomeOf(asCase, replayOf) as CaseOutcome;
   const expected = ending.is === "miscounted" ? String(ending.expected) : undefined;
   expect(/should be (\d+)/.exec(lastImageOf(replay))?.[1]).toBe(expected);
   expect(replay.lab?.row.some(([, row]) => row?.expected !== undefined)).toBe(expected !== undefined);
