@@ -19,8 +19,6 @@ export interface ClusterState extends Cluster {
   readonly conf: ConfView;
   /** The leader or primary that the account names. */
   readonly leader: ProcessId | null;
-  /** See `Account`. The terms and votes are then not those of the system that is shown. */
-  readonly isEnsemble: boolean;
 }
 
 export interface MemberState extends Pick<MemberView, "id" | "liveness" | "role" | "term" | "commit"> {

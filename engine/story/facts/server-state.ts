@@ -39,7 +39,6 @@ export function clusterAt(replay: Replay, at: Micros): ClusterState {
     cuts: cutsAt(replay.account, at),
     conf,
     leader: leaderAt(replay.account, at)?.process ?? null,
-    isEnsemble: replay.account.isEnsemble === true,
   };
 }
 

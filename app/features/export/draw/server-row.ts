@@ -2,7 +2,7 @@
 import { clientName, isDown } from "../../../../engine/index.ts";
 import { clusterAt, hostsAt } from "../../../../engine/api/replay.ts";
 import { cellOf, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
-import { memberModel } from "../../../views/stage/cluster/model.ts";
+import { closeUpMember } from "../../../views/story/stage/server-state.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { drawCrown, drawTerm, memberColors } from "./member-look.ts";
 import type { DrawStyle } from "./style.ts";
@@ -38,9 +38,11 @@ export function drawServerRow(style: DrawStyle, moment: StageFrame, box: Rect): 
 
 /** `owner` is the lock's holder according to that server, where the servers can disagree. */
 function serversOf({ strings }: DrawStyle, { replay, at }: StageFrame) {
-  const cluster = clusterAt(replay, at);
-  return cluster.members.map((member) => {
+  return clusterAt(replay, at).members.map((member) => {
     const keeps = isDown(member.liveness) ? undefined : hostsAt(replay, at).find(({ id }) => id === member.id)?.keeps;
-    return { ...memberModel(member, cluster, strings), owner: keeps === null ? "–" : keeps && clientName(keeps) };
+    return {
+      ...closeUpMember(member, { replay, at }, strings),
+      owner: keeps === null ? "–" : keeps && clientName(keeps),
+    };
   });
 }

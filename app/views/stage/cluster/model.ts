@@ -13,7 +13,7 @@ export interface MemberModel {
   readonly look: MemberLook;
   /** The role, or the reason that the member is not running. */
   readonly role: string;
-  /** Null for a server that holds no elections, or none of Raft's. */
+  /** Null for a server that holds no elections. */
   readonly term: string | null;
   readonly termNumber: number;
   /** A short remark on the member's edge, such as its vote. */
@@ -28,7 +28,7 @@ export function memberModel(member: MemberState, cluster: ClusterState, strings:
   const look = lookOf(member, cluster);
   const shown = liveness === "running" ? state : liveness;
   const role = shown === "pre-candidate" ? strings.preVote : strings.roles[shown];
-  const term = host === undefined && !cluster.isEnsemble ? strings.term(member.term) : null;
+  const term = host === undefined ? strings.term(member.term) : null;
   const half = place === "old" || place === "new" ? strings.halves[place] : null;
   const details = isDown(liveness)
     ? [role, term && strings.lastIn(term)]
@@ -37,9 +37,8 @@ export function memberModel(member: MemberState, cluster: ClusterState, strings:
   return { id, look, role, term, termNumber: member.term, note, label: strings.label(id, details.filter(Boolean)) };
 }
 
-/** A learner is shown as one even before it has learned that itself. ZooKeeper's candidates are in the state LOOKING. */
-function roleIn({ id, role, host }: MemberState, { conf, isEnsemble }: ClusterState) {
-  if (isEnsemble && role.endsWith("candidate")) return "looking" as const;
+/** A learner is shown as one even before it has learned that itself. */
+function roleIn({ id, role, host }: MemberState, { conf }: ClusterState) {
   const place = placeIn(conf, id);
   return host ?? (place === "outside" || (place === "learner" && role === "follower") ? place : role);
 }
@@ -53,9 +52,8 @@ function lookOf(member: MemberState, cluster: ClusterState): MemberLook {
   return ["learner", "outside"].includes(roleIn(member, cluster)) ? "learner" : "follower";
 }
 
-function voteText({ role, liveness, votes, votedFor }: MemberState, cluster: ClusterState, strings: MemberStrings) {
-  if (cluster.isEnsemble) return null;
+function voteText({ role, liveness, votes, votedFor }: MemberState, { conf }: ClusterState, strings: MemberStrings) {
   if ((role === "candidate" || role === "leader") && liveness === "running" && votes)
-    return strings.votes(votes, cluster.conf.voters.length);
+    return strings.votes(votes, conf.voters.length);
   return role === "follower" && !isDown(liveness) && votedFor ? strings.votedFor(votedFor) : null;
 }
