@@ -5,7 +5,6 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
   en: {
     standIn: ["Raft stands in for ZooKeeper’s ZAB.", "Raft stands in for ZAB.", "Raft, not ZAB"],
     about: ["Both need a majority.", ""],
-    looking: "looking",
     verbs: {
       open: ["open session", "open"],
       renew: ["reconnect", "reconn."],
@@ -41,14 +40,13 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
     manyFire: (count: number) => `${count} watches fire`,
     unheard: "the watcher has not heard of it",
     gone: "the leader is gone",
-    elects: (id: string | undefined) => `a majority elects ${id ?? "another"}`,
+    looks: "the servers look for another",
+    elects: (id: string) => `a majority elects ${id}`,
     reconnect: "clients reconnect",
-    youAreFirst: "You are first",
   },
   zh: {
     standIn: ["这里用 Raft 代替 ZooKeeper 的 ZAB。", "这里用 Raft 代替 ZAB。", "Raft 代替 ZAB"],
     about: ["两者都需要多数派。", ""],
-    looking: "寻主中",
     verbs: {
       open: ["建立会话", "建立"],
       renew: ["重新连接", "重连"],
@@ -84,8 +82,8 @@ export const ZOOKEEPER_MESSAGES = defineMessages({
     manyFire: (count) => `${count} 个监听被触发`,
     unheard: "监听者还没有收到通知",
     gone: "领导者不在了",
-    elects: (id) => (id === undefined ? "多数派另选一个" : `多数派选出 ${id}`),
+    looks: "服务器另寻领导者",
+    elects: (id) => `多数派选出 ${id}`,
     reconnect: "客户端重新连接",
-    youAreFirst: "你排第一",
   },
 });
