@@ -176,7 +176,7 @@ const OBJECT = { ...STORE, keys: byId(keyView("/registry/job", {})) };
 it.each<[string, Mirror, number, object]>([
   ["a lock", VIEW, 4, { name: "B’s key", rank: "holder", lease: { status: "elsewhere" } }],
   ["no leader", { ...VIEW, members: new Map() }, 4, { lease: { status: "uncounted" } }],
-  ["no lab", { ...VIEW, lab: null }, 4, { name: "c2’s key", rank: "" }],
+  ["no lab", { ...VIEW, lab: null }, 4, { name: "B’s key", rank: "" }],
   ["an unknown holder", { ...VIEW, lab: { ...LAB, isHolderUnknown: true } }, 4, { rank: "" }],
   ["a current Lease object", etcdMirror(OBJECT, { lab: LAB }), 4, { rank: "held by B" }],
   ["an outdated Lease object", etcdMirror(OBJECT, { lab: LAB }), 3, { rank: "" }],
