@@ -232,8 +232,15 @@ export interface ResourceView {
   readonly greatest: string | null;
   /** The most recent writes, oldest first. */
   readonly writes: readonly ResourceWrite[];
+  /** The number of stale writes. One of them can undo several increments: see `updatesLost`. */
   readonly lostUpdates: number;
   readonly refused: number;
+}
+
+/** A counter lacks the increments that were lost, unless a client has written some other number than one more. */
+export function updatesLost({ counter, lostUpdates, writes }: ResourceView): number {
+  if (counter === undefined || lostUpdates === 0 || writes.some(({ miscount }) => miscount)) return lostUpdates;
+  return counter.accepted > counter.value ? counter.accepted - counter.value : lostUpdates;
 }
 
 /** A fenced resource serves every request without a token, so it checks nothing until some client has one. */
@@ -320,7 +327,7 @@ export interface LabView {
   /** Watch events delivered to waiting clients, all together. */
   readonly notifications: number;
   readonly messages: number;
-  /** Total time in which a client wanted the lock and no client actually held it. */
+  /** Total time in which a client wanted the lock and no client held it, or its holder had crashed. */
   readonly withoutHolder: Micros;
   /** Number of grants that violated queue order. */
   readonly outOfTurn: number;

@@ -32,7 +32,8 @@ export default function MessageList() {
                 {flightName(language, flight)}
                 <small>
                   <ProcessName id={flight.from} /> → <ProcessName id={flight.to} /> ·{" "}
-                  {clusterMessages.term(flight.term)} · {arrivalText(language, flight, origin)}
+                  {flight.term > 0 && `${clusterMessages.term(flight.term)} · `}
+                  {arrivalText(language, flight, origin)}
                 </small>
               </span>
               <FlightActions flight={flight} />

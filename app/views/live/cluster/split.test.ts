@@ -50,7 +50,7 @@ describe("a partition", () => {
       n2: ["n2 leads term 2"],
       n3: [],
       n4: [],
-      n5: ["partitioned", "n5 leads term 1", "n5: stale leader"],
+      n5: ["partitioned", "n5 leads term 1", "n5 leads without quorum"],
     });
   });
 });

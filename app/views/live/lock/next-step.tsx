@@ -1,6 +1,6 @@
 /** The stage's last row: the next thing worth trying, and the state of the invariant. Its height never changes. */
 import { type ReactNode, use } from "react";
-import type { LabView, ResourceView } from "../../../../engine/index.ts";
+import { type LabView, type ResourceView, updatesLost } from "../../../../engine/index.ts";
 import type { LabConfig } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -52,7 +52,9 @@ export function NextStep({ lab, config, resource, action, isPrimary = true }: Pr
   );
 }
 
-function Invariant({ resource: { counter, lostUpdates, writes } }: { readonly resource: ResourceView }) {
+function Invariant({ resource }: { readonly resource: ResourceView }) {
+  const { counter, writes } = resource;
+  const lostUpdates = updatesLost(resource);
   const all = useMessages(LOCK_MESSAGES);
   const messages = counter ? all.counter : all;
   const show = use(ShowPanel);

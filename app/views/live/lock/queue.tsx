@@ -3,8 +3,10 @@ import { memo, useEffect, useRef } from "react";
 import {
   clientName,
   type Hold,
+  isDown,
   type LabClientView,
   type LabView,
+  type ProcessId,
   type QueuePlace,
   withClientNames,
 } from "../../../../engine/index.ts";
@@ -14,7 +16,7 @@ import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import type { LockRow } from "../../../shared/view/lock-facts.ts";
-import { leaderId } from "../../../shared/view/facts.ts";
+import { clusterOf, leaderId } from "../../../shared/view/facts.ts";
 import { watcherNames } from "../../../shared/view/watchers.ts";
 import { writeText } from "../../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
@@ -50,7 +52,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   if (shown.length === 0)
     return (
       <p className={css["single"]} data-empty="">
-        {lab.isHolderUnknown ? messages.holderUnknown : messages.empty(lab.lock)}
+        {emptyText(messages, lab)}
       </p>
     );
   return (
@@ -66,7 +68,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
             lock={lab.lock}
             isListing={isListing}
             isOnCard={carded.includes(row)}
-            rank={isListing ? messages.listed : row.holds ? ranks.holder : ranks.place(i + 1)}
+            rank={isListing ? messages.listed : row.holds ? ranks.holder : ranks.place(placeOf(row, shown))}
             watchesPrevious={row.place.watches === shown[i - 1]?.place?.identity}
           />
         ),
@@ -74,6 +76,17 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
       {hidden > 0 ? <li className={css["more"]}>+ {messages.more(hidden)}</li> : null}
     </ol>
   );
+}
+
+/** A single server may keep a copy of the key, although that gives nobody the lock. */
+export function emptyText(messages: LockMessages, { isHolderUnknown, copies = {}, lock }: LabView): string {
+  if (isHolderUnknown) return messages.holderUnknown;
+  return Object.keys(copies).length > 0 ? messages.grantedToNobody : messages.empty(lock);
+}
+
+/** A row whose entry is lost takes no place in the queue. */
+export function placeOf(row: LockRow, rows: readonly LockRow[]): number {
+  return rows.filter(({ place }) => place !== null).indexOf(row) + 1;
 }
 
 interface EntryProps {
@@ -251,11 +264,7 @@ export function ServerState({ lab: { copies, sessions } }: { readonly lab: LabVi
     <ul className={css["state"]} data-sessions={sessions && ""}>
       {copies === undefined || servers.length < 2
         ? null
-        : servers.map((id) => (
-            <li key={id} data-holds={copies[id] === undefined ? undefined : ""}>
-              {messages.copy(id, copies[id] === undefined ? null : clientName(copies[id]))}
-            </li>
-          ))}
+        : servers.map((id) => <ServerCopy key={id} id={id} owner={copies[id]} />)}
       {active.slice(0, SESSIONS_SHOWN).map((session) => {
         const { whose, lock } = describeSession(sessionMessages, session);
         return (
@@ -267,4 +276,13 @@ export function ServerState({ lab: { copies, sessions } }: { readonly lab: LabVi
       {active.length > SESSIONS_SHOWN ? <li>+ {messages.more(active.length - SESSIONS_SHOWN)}</li> : null}
     </ul>
   );
+}
+
+function ServerCopy({ id, owner }: { readonly id: ProcessId; readonly owner: ProcessId | undefined }) {
+  const messages = useMessages(LOCK_MESSAGES);
+  const isCrashed = useView((view) =>
+    isDown(clusterOf(view).members.find((one) => one.id === id)?.liveness ?? "running"),
+  );
+  if (isCrashed) return <li>{messages.crashedServer(id)}</li>;
+  return <li data-holds={owner && ""}>{messages.copy(id, owner === undefined ? null : clientName(owner))}</li>;
 }

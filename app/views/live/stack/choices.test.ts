@@ -125,7 +125,8 @@ describe("the lock's settings", () => {
 
   it.each<[string | null, ResourceView]>([
     ["2 stale writes", file],
-    ["2 lost", { ...file, counter: {} as never }],
+    ["2 lost", { ...file, writes: [], counter: { reads: [], accepted: 5, value: 3 } }],
+    ["3 lost", { ...file, lostUpdates: 1, writes: [], counter: { reads: [], accepted: 4, value: 1 } }],
     [null, { ...file, lostUpdates: 0 }],
   ])("warn of %s (%#)", (text, resource) => expect(resourceContent(resource, "en").news).toBe(text));
 });

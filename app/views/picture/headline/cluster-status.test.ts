@@ -24,11 +24,14 @@ function headline({
   members,
   cuts,
   servers = [],
-}: Pick<Mirror, "members" | "cuts"> & Partial<Pick<LabView, "servers">>) {
+  independent = false,
+}: Pick<Mirror, "members" | "cuts"> & Partial<Pick<LabView, "servers" | "independent">>) {
   const conf = newestConf(members.values());
   const all = [...members.values()].map((one) => ({ ...one, conf: one.conf ?? conf }));
   const leader = leaderOf({ members: all, cuts })?.id ?? null;
-  return headlineOf(clusterOf({ members, cuts, status: { ...NO_STATUS, leader }, lab: { servers } as LabView }));
+  return headlineOf(
+    clusterOf({ members, cuts, status: { ...NO_STATUS, leader }, lab: { servers, independent } as LabView }),
+  );
 }
 
 describe("the headline", () => {
@@ -53,6 +56,14 @@ describe("the headline", () => {
     const { status, groups } = headline({ members, cuts });
     expect(status).toEqual({ is: "alone", leader: "n1", term: 1 });
     expect(groups).toEqual([["n2", "n3"], ["n1"]]);
+  });
+  it("calls a paused member the leader only until a majority is in a later term", () => {
+    const statusWith = (...terms: readonly number[]) => {
+      const others = terms.map((term, i) => memberView(`n${i + 2}`, { term }));
+      const members = cluster(memberView("n1", { role: "leader", liveness: "paused" }), ...others);
+      return headline({ members, cuts: new Set() }).status.is;
+    };
+    expect([statusWith(1, 1), statusWith(2, 1), statusWith(2, 2)]).toEqual(["leaderPaused", "leaderPaused", "waiting"]);
   });
   it("explains why no leader can be elected", () => {
     const down = cluster(
@@ -137,6 +148,13 @@ describe("the headline", () => {
     ] as const;
     const { status } = headline({ members, cuts: new Set(), servers });
     expect(status).toEqual({ is: "primaries", primaries: ["n2"], replicas: 1 });
+  });
+
+  it("counts a crashed server among the independent ones", () => {
+    const members = cluster(memberView("n1", { liveness: "crashed" }), memberView("n2"), memberView("n3"));
+    const servers = [...members.keys()].map((id) => ({ id, role: "primary" }) as const);
+    const { status } = headline({ members, cuts: new Set(), servers, independent: true });
+    expect(status).toEqual({ is: "independent", count: 3 });
   });
 });
 

@@ -23,6 +23,8 @@ export type ClusterStatus =
   | { readonly is: "majority-joint"; readonly voters: string; readonly outgoing: string }
   /** For systems without elections: the servers that accept writes, and the number of replicas. */
   | { readonly is: "primaries"; readonly primaries: readonly ProcessId[]; readonly replicas: number }
+  /** Servers that take no part in replication, whether they are up or not. */
+  | { readonly is: "independent"; readonly count: number }
   | { readonly is: "waiting" | "starting" };
 
 export interface Headline {
@@ -47,6 +49,7 @@ const isUp = (member: MemberState): boolean => !isDown(member.liveness);
 
 function clusterStatusOf({ members: all, conf, cuts, leader: active }: ClusterState): ClusterStatus {
   if (all.length === 0) return { is: "starting" };
+  if (all.length > 1 && all.every(({ host }) => host === "alone")) return { is: "independent", count: all.length };
   if (all.some(({ host }) => host !== undefined)) {
     const primaries = all.flatMap((member) => (isUp(member) && member.host !== "replica" ? member.id : []));
     return { is: "primaries", primaries, replicas: all.filter(isUp).length - primaries.length };
@@ -56,7 +59,10 @@ function clusterStatusOf({ members: all, conf, cuts, leader: active }: ClusterSt
   const running = all.filter((member) => member.liveness === "running");
   const runs = (id: ProcessId): boolean => running.some((member) => member.id === id);
   const latest = (a: MemberState, b: MemberState): number => b.term - a.term;
-  const leaders = all.filter((member) => isUp(member) && member.role === "leader").sort(latest);
+  // A paused leader cannot learn that the others have moved on to a later term.
+  const isDeposed = ({ liveness, term }: MemberState): boolean =>
+    liveness === "paused" && all.filter((one) => conf.voters.includes(one.id) && one.term > term).length >= needed;
+  const leaders = all.filter((member) => isUp(member) && member.role === "leader" && !isDeposed(member)).sort(latest);
   const leader = leaders.find(({ id }) => id === active) ?? leaders[0];
   if (leader?.liveness === "paused") return { is: "leaderPaused", leader: leader.id, term: leader.term };
   if (leader) return { is: leader.id === active ? "leads" : "alone", leader: leader.id, term: leader.term };

@@ -27,7 +27,8 @@ const MESSAGES = defineMessages({
     majorityJoint: (outgoing: string, voters: string) =>
       `No quorum: an election needs a majority of ${outgoing} and a majority of ${voters}`,
     primary: (primary: string) => `${primary} is the primary`,
-    primaries: (count: number) => (count === 1 ? "1 standalone server" : `${count} independent servers`),
+    primaries: (count: number) => `${count} servers act as the primary`,
+    independent: (count: number) => `${count} independent servers`,
     noPrimary: "No primary is up",
     replicas: (count: number) => (count === 1 ? "1 replica" : `${count} replicas`),
   },
@@ -53,7 +54,8 @@ const MESSAGES = defineMessages({
     learners: (count) => `${count} 个学习者`,
     majorityJoint: (outgoing, voters) => `选不出领导者：${outgoing} 与 ${voters} 都需要各自的多数派`,
     primary: (primary) => `${primary} 是主节点`,
-    primaries: (count) => `${count} 台服务器，各自独立`,
+    primaries: (count) => `${count} 台服务器都在充当主节点`,
+    independent: (count) => `${count} 台服务器，各自独立`,
     noPrimary: "没有主节点在运行",
     replicas: (count) => `${count} 个副本`,
   },
@@ -86,6 +88,8 @@ export function describeStatus({ lang }: Language, status: ClusterStatus): strin
       return messages.majorityApart(status.needed, status.members);
     case "majority-joint":
       return messages.majorityJoint(status.outgoing, status.voters);
+    case "independent":
+      return messages.independent(status.count);
     case "primaries": {
       const [first, second] = status.primaries;
       if (first === undefined) return messages.noPrimary;
@@ -99,9 +103,10 @@ export function describeStatus({ lang }: Language, status: ClusterStatus): strin
 export function headlineDetails({ lang }: Language, head: Headline): string {
   const messages = MESSAGES[lang];
   const parts = [messages.up(head.up, head.members)];
-  if (head.status.is !== "primaries")
+  if (head.status.is === "primaries") {
+    if (head.status.replicas > 0) parts.push(messages.replicas(head.status.replicas));
+  } else if (head.status.is !== "independent")
     parts.push(head.commit > 0 ? messages.committed(head.commit) : messages.nothingCommitted);
-  else if (head.status.replicas > 0) parts.push(messages.replicas(head.status.replicas));
   if (head.joint !== null) parts.unshift(messages.joint(head.joint.outgoing, head.joint.voters));
   if (head.learners > 0) parts.push(messages.learners(head.learners));
   if (head.groups.length > 0) parts.push(messages.split(head.groups.map((group) => group.length).join(" | ")));

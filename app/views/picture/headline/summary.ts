@@ -6,6 +6,7 @@ import {
   type ResourceWrite,
   SECOND,
   share,
+  updatesLost,
 } from "../../../../engine/index.ts";
 import { isInWait, type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
 import type { Speed } from "../../../shared/speed.ts";
@@ -55,7 +56,7 @@ export function summaryOf(lab: LabView, at: Micros, incident: ResourceWrite | nu
     overlap,
     // A new believer overlaps with each of the earlier ones.
     claimants: 1 + lab.overlaps.filter(({ event }) => event === overlap?.event).length,
-    lost: lab.isEndless && stale === undefined ? 0 : (lab.resource?.lostUpdates ?? 0),
+    lost: !lab.resource || (lab.isEndless && stale === undefined) ? 0 : updatesLost(lab.resource),
     refused: lab.resource?.refused ?? 0,
     staleWriter: stale?.client ?? null,
     staleAt: stale?.at ?? null,

@@ -1,5 +1,5 @@
 /** What the lock protects, as the chip beside the clients' heading says it. */
-import { clientName, type LabView, type ResourceView } from "../../../../engine/index.ts";
+import { clientName, type LabView, type ResourceView, updatesLost } from "../../../../engine/index.ts";
 import { fencingOf } from "../../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -32,7 +32,7 @@ export function resourceContent(resource: ResourceView, lang: Lang, label?: stri
   const { counter, lostUpdates, refused, writer, fenced, greatest } = resource;
   const lacksTokens = fenced && writer !== null && greatest === null;
   // A counter loses updates, and a file takes stale writes.
-  const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(lostUpdates);
+  const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(updatesLost(resource));
   const usual = counter ? messages.counter(counter.value) : messages.file;
   return {
     name: label ? [counter ? `${label}: ${counter.value}` : label] : usual,

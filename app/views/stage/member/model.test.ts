@@ -61,7 +61,8 @@ it.each<[PartModel["name"], Partial<MemberFacts>, string]>([
   ["wal", { durable: 3 }, "2 | 3 | (4 fsync…)"],
   ["store", {}, "revision 4 | no keys"],
   ["store", { keys: null }, "revision 4"],
-  ["store", { keys: [key("a", 2), key("b", 3), key("c", 1)] }, "rev 4: b = v | create 2, mod 3, version 3"],
+  ["store", { keys: [key("a", 2), key("b", 4), key("c", 1)] }, "rev 4: b = v | create 2, mod 4, version 3"],
+  ["store", { keys: [key("a", 2), key("b", 3), key("c", 1)] }, "revision 4 | rev 3: b = v"],
 ])("the part %s, with %j, says %s", (name, given, expected) => expect(textOf(name, given)).toBe(expected));
 
 it("describes each entry in full", () => {

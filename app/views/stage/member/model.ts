@@ -165,9 +165,10 @@ function storeOf(facts: MemberFacts, messages: Messages): Content {
     return { isActive, lines: [messages.revision(revision), ...(keys === null ? [] : [messages.noKeys])] };
   return {
     isActive,
-    lines: [
-      `rev ${revision}: ${key.id} = ${key.value}`,
-      messages.numbers(key.createRevision, key.revision, key.version),
-    ],
+    // After a deletion, no key was written at the store's revision.
+    lines:
+      key.revision === revision
+        ? [`rev ${revision}: ${key.id} = ${key.value}`, messages.numbers(key.createRevision, key.revision, key.version)]
+        : [messages.revision(revision), `rev ${key.revision}: ${key.id} = ${key.value}`],
   };
 }

@@ -11,6 +11,7 @@ const MESSAGES = defineMessages({
     primary: (id: string) => `${id} is primary`,
     primaries: (ids: string) => `${ids} are primaries`,
     stale: (names: string) => `${names} stale`,
+    noQuorum: (ids: string) => `${ids} without quorum`,
     comma: ", ",
   },
   zh: {
@@ -20,6 +21,7 @@ const MESSAGES = defineMessages({
     primary: (id) => `${id} 是主节点`,
     primaries: (ids) => `${ids} 都是主节点`,
     stale: (names) => `${names} 已过期`,
+    noQuorum: (ids) => `${ids} 没有多数派`,
     comma: "，",
   },
 });
@@ -108,9 +110,11 @@ function stretchesOf(claims: readonly Claim[]): Stretch[] {
 function bandOf({ from, to, real, stale }: Stretch, verb: "holds" | "leads", lang: Lang): Band {
   const messages = MESSAGES[lang];
   const { comma } = messages;
+  // A leader is not stale before it has a successor.
+  const unfounded = verb === "leads" && real.length === 0 ? messages.noQuorum : messages.stale;
   const parts = [
     ...(real.length > 0 ? [messages[verb](real.join(comma))] : []),
-    ...(stale.length > 0 ? [messages.stale(stale.join(comma))] : []),
+    ...(stale.length > 0 ? [unfounded(stale.join(comma))] : []),
   ];
   const look = stale.length === 0 ? verb : real.length === 0 ? "stale" : "rival";
   return { from, to, look, wordings: [parts.join(comma), [...real, ...stale].join(comma)] };

@@ -9,9 +9,9 @@ const EN = {
   network: "network",
   disks: "disks",
   leader: (id: string, term: number) => `${id} leads term ${term}`,
-  staleLeader: (id: string) => `${id}: stale leader`,
+  staleLeader: (id: string) => `${id} leads without quorum`,
   primary: (id: string) => `${id} is primary`,
-  candidate: (id: string) => `${id} asks for votes`,
+  candidate: (id: string) => `${id} wants to lead`,
   ensemble: { leader: (id: string) => `${id} leads`, candidate: (id: string) => `${id} is looking` },
   waitsFor: (who: string) => `waits for ${who}`,
   holder: {
@@ -75,9 +75,9 @@ const ZH: typeof EN = {
   network: "网络",
   disks: "磁盘",
   leader: (id, term) => `领导者 ${id}（任期 ${term}）`,
-  staleLeader: (id) => `${id}：过期的领导者`,
+  staleLeader: (id) => `${id}：没有多数派的领导者`,
   primary: (id) => `主节点 ${id}`,
-  candidate: (id) => `${id} 在拉票`,
+  candidate: (id) => `${id} 想当领导者`,
   ensemble: { leader: (id) => `领导者 ${id}`, candidate: (id) => `${id} 在寻找领导者` },
   waitsFor: (who) => `等待 ${who}`,
   holder: {

@@ -23,7 +23,10 @@ const LEADER_BANDS: readonly Rule[] = [
     /(n\d) leads, (.+) stale/,
     ({ truth }, id, stale) => truth.leader?.id === id && isSameSet(listed(stale), staleLeaders(truth)),
   ],
-  [/(.+) stale/, ({ truth }, stale) => truth.leader === undefined && isSameSet(listed(stale), staleLeaders(truth))],
+  [
+    /(.+) without quorum/,
+    ({ truth }, stale) => truth.leader === undefined && isSameSet(listed(stale), staleLeaders(truth)),
+  ],
   [/(.+) (?:is primary|are primaries)/, ({ truth }, ids) => isSameSet(listed(ids), truth.selfStyledLeaders)],
   [/nobody/, ({ truth }) => truth.selfStyledLeaders.length === 0],
 ];

@@ -4,6 +4,7 @@ import { defineMessages } from "../../../../i18n/messages.ts";
 export const ETCD_MESSAGES = defineMessages({
   en: {
     elseBranch: "else branch",
+    givenUp: "client gave up",
     storageAbout:
       "Only fsynced data survives a crash. A member restarts from its snapshot, then replays its write-ahead log.",
     storageBytes: (kilobytes: string) => `${kilobytes} kB on disk`,
@@ -84,6 +85,7 @@ export const ETCD_MESSAGES = defineMessages({
   },
   zh: {
     elseBranch: "走了失败分支",
+    givenUp: "客户端已放弃",
     storageAbout: "只有 fsync 之后的数据才能在宕机后留存。成员从快照启动，再从那里读取预写日志。",
     storageBytes: (kilobytes) => `磁盘上 ${kilobytes} kB`,
     storageFsync: "fsync 正在进行：等待它的一切尚未承诺。",

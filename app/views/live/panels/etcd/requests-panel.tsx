@@ -45,7 +45,7 @@ function EmptyState() {
 
 /** Lists a request's steps, spaced roughly in proportion to their times. */
 function RequestPath({ request }: { readonly request: RequestView }) {
-  const { text, millis } = useLanguage();
+  const { millis } = useLanguage();
   const messages = useMessages(ETCD_MESSAGES);
   const { steps, sentAt, client, member, label, method, entry, outcome, error, revision } = request;
   // Members may still be applying a request long after its response.
@@ -57,7 +57,7 @@ function RequestPath({ request }: { readonly request: RequestView }) {
           <code>{label}</code>
         </b>
         <span data-outcome={outcome}>
-          {request.otherwise ? messages.elseBranch : text(`requests.outcome.${outcome}`)}
+          <Outcome request={request} />
         </span>
       </p>
       <p className={css["line"]}>
@@ -79,6 +79,13 @@ function RequestPath({ request }: { readonly request: RequestView }) {
       </ol>
     </section>
   );
+}
+
+function Outcome({ request: { otherwise, outcome, isCancelled } }: { readonly request: RequestView }) {
+  const { text } = useLanguage();
+  const messages = useMessages(ETCD_MESSAGES);
+  if (outcome === "pending" && isCancelled) return messages.givenUp;
+  return otherwise ? messages.elseBranch : text(`requests.outcome.${outcome}`);
 }
 
 function Step({ step, since, start }: { readonly step: RequestStep; readonly since: number; readonly start: number }) {
@@ -109,8 +116,7 @@ interface RequestRowProps {
 }
 
 const RequestRow = memo(function RequestRow({ request, shown, onChoose }: RequestRowProps) {
-  const { text, number } = useLanguage();
-  const messages = useMessages(ETCD_MESSAGES);
+  const { number } = useLanguage();
   const { id, client, label, outcome, sentAt } = request;
   return (
     <li>
@@ -121,7 +127,7 @@ const RequestRow = memo(function RequestRow({ request, shown, onChoose }: Reques
         </b>
         <code title={label}>{label}</code>
         <small data-outcome={outcome}>
-          {request.otherwise ? messages.elseBranch : text(`requests.outcome.${outcome}`)}
+          <Outcome request={request} />
         </small>
       </button>
     </li>

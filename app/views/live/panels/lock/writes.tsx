@@ -1,5 +1,5 @@
 import { memo } from "react";
-import { type ResourceView, type ResourceWrite, SECOND } from "../../../../../engine/index.ts";
+import { type ResourceView, type ResourceWrite, SECOND, updatesLost } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePauseAt, useRunState } from "../../../../playback/live/use.ts";
@@ -18,7 +18,7 @@ export const Writes = memo(function Writes({ resource }: { readonly resource: Re
   const { lostUpdates } = useMessages(LOCK_MESSAGES);
   return (
     <section role="group" aria-label={messages.resourceHeading}>
-      {resource.lostUpdates === 0 ? null : <p className={css["danger"]}>{lostUpdates(resource.lostUpdates)}</p>}
+      {resource.lostUpdates === 0 ? null : <p className={css["danger"]}>{lostUpdates(updatesLost(resource))}</p>}
       <ol className={css["writes"]}>
         {resource.writes
           .slice(-SHOWN)

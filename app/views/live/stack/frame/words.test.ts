@@ -103,7 +103,7 @@ it("a band names a stale belief beside a true one, and the next band names the t
   ]);
   expect((await looks("run; at 5.5; split n1 A; at 12"))[1]?.filter((words) => words !== "asks")).toEqual([
     "n1 leads",
-    "n1 stale",
+    "n1 without quorum",
     expect.stringMatching(/^n[23] leads, n1 stale$/),
     expect.stringMatching(/^n[23] leads$/),
   ]);

@@ -25,7 +25,8 @@ const MESSAGES = defineMessages({
     dashed: "A dashed write is on one server only. A poll changes nothing, so it has no cell.",
     colour: "The writes change colour whenever a server starts to act as the primary.",
     leads: "The lower band shows which server was the primary.",
-    stale: "A pink band is a former holder that has not noticed. Red marks two holders, or two primaries.",
+    stale:
+      "A pink band is a former holder that has not noticed. A band of two colours marks two holders, or two primaries.",
     lastWrite: "last write",
     watches: "the primary that it watches",
   },
@@ -40,7 +41,7 @@ const MESSAGES = defineMessages({
     dashed: "虚线的写入只在一台服务器上。轮询不改变任何东西，所以没有格子。",
     colour: "每当一台服务器开始充当主节点，写入就换一种颜色。",
     leads: "下一条色带表示哪台服务器是主节点。",
-    stale: "粉色的色带是还没察觉的前持有者。红色表示同时有两个持有者或两个主节点。",
+    stale: "粉色的色带是还没察觉的前持有者。双色的色带表示同时有两个持有者或两个主节点。",
     lastWrite: "最后的写入",
     watches: "它认定的主节点",
   },
