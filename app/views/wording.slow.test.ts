@@ -139,12 +139,12 @@ describe("in the Locks sandbox", () => {
     return titleOf(view);
   };
 
-  it("a holder that has finished its work is about to unlock, not unaware", async () => {
+  it("a holder that has finished its work is unlocking, not unaware", async () => {
     const { work } = labOf("three-clients-mended").params;
     const titles = await Promise.all(
       Array.from({ length: 20 }, (_, i) => headlineAfter("three-clients-mended", work / MS + 10 * i)),
     );
-    expect(titles.filter((title) => title.startsWith("A "))).toContain("A is about to unlock");
+    expect(titles.filter((title) => title.startsWith("A "))).toContain("A is unlocking");
     expect(titles.join()).not.toMatch(/A holds the lock and does not know/);
   });
 

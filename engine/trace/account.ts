@@ -23,6 +23,8 @@ export interface Account {
   readonly isEnsemble?: true;
   /** A lock ends at a deadline that its client has written, and is never renewed. */
   readonly hasDeadlines?: true;
+  /** There are no leases: a lock's key has a TTL of its own. */
+  readonly hasExpiringKeys?: true;
   readonly overlaps: readonly Overlap[];
   /** The writes to the file that the lock protects. */
   readonly writes: readonly ResourceWrite[];

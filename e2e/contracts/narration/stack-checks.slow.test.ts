@@ -80,7 +80,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "A holds the lock, and is paused",
       "A holds the lock and does not know it",
       "A’s key still blocks the lock",
-      "A is about to unlock",
+      "A is unlocking",
       "A has crashed, but still holds the lock on the servers",
       "B has crashed, but its key is still queued",
       "An orphaned key of A holds the lock",

@@ -7,7 +7,7 @@ import type { Localized } from "../story.ts";
 import { expiryCause, goalName, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const SURVIVALS: Readonly<Record<Survival, Localized>> = {
-  "in-time": ["The pause ended before its lease ran out. That was luck.", "停顿在租约到期之前结束了。这只是运气。"],
+  "in-time": ["The pause ended before its time ran out. That was luck.", "停顿在到期之前结束了。这只是运气。"],
   "new-leader": [
     "Its TTL would have run out during the pause, but a new leader restarted it.",
     "它的 TTL 本会在停顿期间到期，但新的领导者重新计了时。",
@@ -63,11 +63,17 @@ export function stopsByItself({ at, process }: Note, account: Account): boolean 
   return hold?.client === process && isKnown;
 }
 
-function hasExpired(name: string, { hasDeadlines, isEnsemble }: Account): Localized {
-  if (hasDeadlines) return [`${name}’s deadline has passed.`, `${name} 的期限已过。`];
-  return isEnsemble
-    ? [`${name}’s session has expired.`, `${name} 的会话已过期。`]
-    : [`${name}’s lease has expired.`, `${name} 的租约已过期。`];
+/** The thing whose end takes a client's lock away. */
+function tenureOf({ hasDeadlines, hasExpiringKeys, isEnsemble }: Account): Localized {
+  if (hasDeadlines) return ["lock", "锁"];
+  if (hasExpiringKeys) return ["key", "键"];
+  return isEnsemble ? ["session", "会话"] : ["lease", "租约"];
+}
+
+function hasExpired(name: string, account: Account): Localized {
+  if (account.hasDeadlines) return [`${name}’s deadline has passed.`, `${name} 的期限已过。`];
+  const [what, whatZh] = tenureOf(account);
+  return [`${name}’s ${what} has expired.`, `${name} 的${whatZh}已过期。`];
 }
 
 export const LOCKS = {
@@ -155,8 +161,8 @@ export const LOCKS = {
     rank: "fault",
   }),
   "lock-expired"(event) {
-    const lease = event.account.isEnsemble ? ["session", "会话"] : ["lease", "租约"];
-    const [what, whatZh] = event.figures["used"] === 1 && event.account.subject === "lock" ? ["lock", "锁"] : lease;
+    const wasHeld = event.figures["used"] === 1 && event.account.subject === "lock";
+    const [what, whatZh] = wasHeld ? ["lock", "锁"] : tenureOf(event.account);
     return loss(event, [`${event.name}’s ${what} expires.`, `${event.name} 的${whatZh}过期了。`], expiryCause(event));
   },
   "lock-gone": (event) =>

@@ -28,6 +28,7 @@ export function accountOf(view: Source): Account {
     ...(lab?.isHolderUnknown && { isHolderUnknown: true }),
     ...(lab?.lab === "zookeeper" && { isEnsemble: true }),
     ...(lab?.lab === "redis-timestamp" && { hasDeadlines: true }),
+    ...(view.redis && { hasExpiringKeys: true }),
     overlaps: lab?.overlaps ?? [],
     writes: lab?.resource?.writes ?? [],
     ...(lab?.resource?.counter && { reads: lab.resource.counter.reads }),

@@ -5,6 +5,7 @@ import { useLanguage } from "../../../i18n/use-text.ts";
 import { useLevel } from "../../../playback/live/use-level.ts";
 import { useRunState, useView } from "../../../playback/live/use.ts";
 import { Icon } from "../../../shared/ui/icon.tsx";
+import { areLeasesStopped } from "../../../shared/view/facts.ts";
 import { useAfterStart } from "../after-start.tsx";
 import { useSelectedClient } from "../debugger/selection.ts";
 import { useSession } from "../debugger/session-state.ts";
@@ -38,7 +39,8 @@ export function Client({ lab, account, row, terms, isNamed, isStacked }: CardPro
   const messages = useMessages(LOCK_MESSAGES);
   const { id, liveness } = row.client;
   const name = clientName(id);
-  const level = useLevel<HTMLDivElement>(row.holds ? row.place : null);
+  const isTimed = !useView(areLeasesStopped);
+  const level = useLevel<HTMLDivElement>(row.holds && isTimed ? row.place : null);
   const listed = useAfterStart(loadPositions);
   const session = useSession();
   const hit = useRunState((state) => state.breakpointHit);

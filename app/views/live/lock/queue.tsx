@@ -16,7 +16,7 @@ import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import type { LockRow } from "../../../shared/view/lock-facts.ts";
-import { clusterOf, leaderId } from "../../../shared/view/facts.ts";
+import { areLeasesStopped, clusterOf } from "../../../shared/view/facts.ts";
 import { watcherNames } from "../../../shared/view/watchers.ts";
 import { writeText } from "../../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
@@ -225,8 +225,7 @@ export function Lease({ label, place, isShort = false }: LeaseProps) {
   const player = usePlayer();
   // Independent servers each expire their own copy of the key.
   const unknown = useView(({ lab }) => lab?.independent === true) ? messages.perServer : messages.noExpiry;
-  // A Kubernetes Lease is stored in etcd too, but its clients time it.
-  const isStopped = useView((view) => (view.etcd?.leases.size ?? 0) > 0 && leaderId(view) === null);
+  const isStopped = useView(areLeasesStopped);
   const text = useRef<HTMLElement>(null);
   const bar = useRef<HTMLElement>(null);
   useEffect(() => {

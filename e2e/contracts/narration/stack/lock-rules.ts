@@ -96,7 +96,7 @@ export const LOCK_RULES: readonly Rule[] = [
   [/(\w) holds the lock and does not know it/, (facts, who) => holds(facts, who) && !believes(facts, who)],
   [/(\w)’s key still blocks the lock/, (facts, who) => holds(facts, who) && !believes(facts, who)],
   [
-    /(\w) is about to unlock/,
+    /(\w) is unlocking/,
     (facts, who) => holds(facts, who) && ["releasing", "gave-up"].includes(facts.truth.states.get(who) ?? ""),
   ],
   [
