@@ -31,6 +31,17 @@ test("Redlock's servers are independent, so there is no button to crash a leader
   await expect(page.getByRole("button", { name: /^Crash the/ })).toHaveCount(0);
 });
 
+test("a Redis server's menu has none of Raft's actions, and a crashed server shows no key", async ({ page }) => {
+  await openLab(page, "Redlock");
+  await expect(page.getByText(/^n5: \w’s key$/)).toBeVisible();
+  await member(page, "n5").click({ button: "right" });
+  const crash = page.getByRole("menuitem", { name: /^Crash/ });
+  await expect(crash).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: /snapshot|Time out/i })).toHaveCount(0);
+  await crash.click();
+  await expect(page.getByRole("listitem").filter({ hasText: /^n5: crashed$/ })).toBeVisible();
+});
+
 test("a finished story pauses and says so; it can be replayed, or run in a failing variant", async ({ page }) => {
   await page.goto("/?sandbox=locks");
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();

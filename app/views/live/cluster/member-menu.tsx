@@ -3,7 +3,15 @@ import { type Command, isDown, type MembershipStep, type ProcessId } from "../..
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
-import { confPlaceOf, laneIds, leaderId, leaderOrPrimary, memberIds, roleOf } from "../../../shared/view/facts.ts";
+import {
+  confPlaceOf,
+  laneIds,
+  leaderId,
+  leaderOrPrimary,
+  memberIds,
+  roleOf,
+  runsRaft,
+} from "../../../shared/view/facts.ts";
 import { MenuAt, type MenuEntry } from "../../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../../playback/store/slowing.ts";
 import { useWhyEntry } from "../../why-button/why-button.tsx";
@@ -36,84 +44,16 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
     useView((view) => view),
     id,
   );
-  const leader = useView(leaderId);
-  const leads = useView(roleOf(id)) === "leader";
-  const place = useView(confPlaceOf(id));
-  const compacted = useView((view) => {
-    const applied = view.members.get(id)?.applied ?? 0;
-    return applied === 0 || (view.logs.get(id)?.firstIndex ?? 1) > applied;
-  });
   const slowEntries = useSlowEntries(id);
   const down = isDown(target.liveness);
-  const entry = (name: string, title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
-    id: name,
-    title,
-    onSelect: () => void player.dispatch(command),
-    ...more,
-  });
-
-  const changeOf = (operation: MembershipStep["operation"]): Command => ({
-    type: "membership",
-    member: leader ?? id,
-    transition: "auto",
-    steps: [{ operation, id }],
-  });
-  /** Builds an entry for an action that needs a leader. A disabled entry gives the reason. */
-  const leaderEntry = (
-    name: string,
-    title: string,
-    command: Command,
-    more: Partial<MenuEntry> = {},
-    whys: readonly (string | null)[] = [],
-  ): MenuEntry => {
-    const why = whys.find((reason) => reason !== null) ?? (leader === null ? messages.noLeader : null);
-    return entry(name, title, command, {
-      ...more,
-      ...(why !== null && { disabled: true, why }),
-    });
-  };
+  const raftEntries = useRaftEntries(id, down);
+  const hasRaft = useView(runsRaft);
 
   const faults = offersFor(target, "restart", "crash", "resume", "pause", "isolate", "reconnect");
   const entries = faultEntries(faults, player, lang).map((one): MenuEntry => ({ ...one, isMain: true }));
-  if (down) entries.push(entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { danger: true }));
-  if (place !== "outside") {
-    const votes = place === "voter" || place === "new";
-    const role = leads ? messages.whyLeads : votes ? null : messages.whyNoVoter;
-    const noTimer = down ? messages.whyDown : role;
-    entries.push(
-      entry(
-        "time-out",
-        text("command.time-out"),
-        { type: "time-out", process: id },
-        {
-          separated: true,
-          ...(noTimer !== null && { disabled: true, why: noTimer }),
-        },
-      ),
-      leaderEntry("transfer", text("command.transfer"), { type: "transfer", to: id, from: leader ?? id }, {}, [
-        leader === id ? messages.whyLeads : null,
-        down ? messages.whyDown : null,
-        votes ? null : messages.whyNoVoter,
-      ]),
-      ...(place === "learner" ? [leaderEntry("promote", messages.promote, changeOf("add-voter"))] : []),
-      leaderEntry("remove", messages.remove, changeOf("remove"), { danger: true }),
-    );
-  }
-  entries.push(
-    entry(
-      "snapshot",
-      text("command.snapshot"),
-      { type: "snapshot", process: id },
-      {
-        separated: true,
-        disabled: down || compacted,
-        ...(compacted && !down && { why: messages.whyCompacted }),
-      },
-    ),
-  );
-  if (place === "outside" || down)
-    entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { danger: true }));
-  entries.push(...slowEntries);
+  const wipe = (): void => void player.dispatch({ type: "wipe", process: id });
+  if (down) entries.push({ id: "wipe", title: text("command.wipe"), onSelect: wipe, danger: true });
+  entries.push(...(hasRaft ? raftEntries : []), ...slowEntries);
   if (onWrite !== null)
     entries.push({
       id: "write",
@@ -160,6 +100,87 @@ export function ServerMenu({ id, ...menu }: Omit<Props, "onWrite" | "more">) {
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
   );
+}
+
+/** The menu entries that only a member of a Raft cluster has: its timer, its membership and its snapshot. */
+function useRaftEntries(id: ProcessId, down: boolean): MenuEntry[] {
+  const text = useText();
+  const messages = useMessages(TOOL_MESSAGES);
+  const player = usePlayer();
+  const leader = useView(leaderId);
+  const leads = useView(roleOf(id)) === "leader";
+  const place = useView(confPlaceOf(id));
+  const compacted = useView((view) => {
+    const applied = view.members.get(id)?.applied ?? 0;
+    return applied === 0 || (view.logs.get(id)?.firstIndex ?? 1) > applied;
+  });
+  const entry = (name: string, title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
+    id: name,
+    title,
+    onSelect: () => void player.dispatch(command),
+    ...more,
+  });
+
+  const changeOf = (operation: MembershipStep["operation"]): Command => ({
+    type: "membership",
+    member: leader ?? id,
+    transition: "auto",
+    steps: [{ operation, id }],
+  });
+  /** Builds an entry for an action that needs a leader. A disabled entry gives the reason. */
+  const leaderEntry = (
+    name: string,
+    title: string,
+    command: Command,
+    more: Partial<MenuEntry> = {},
+    whys: readonly (string | null)[] = [],
+  ): MenuEntry => {
+    const why = whys.find((reason) => reason !== null) ?? (leader === null ? messages.noLeader : null);
+    return entry(name, title, command, {
+      ...more,
+      ...(why !== null && { disabled: true, why }),
+    });
+  };
+
+  const entries: MenuEntry[] = [];
+  if (place !== "outside") {
+    const votes = place === "voter" || place === "new";
+    const role = leads ? messages.whyLeads : votes ? null : messages.whyNoVoter;
+    const noTimer = down ? messages.whyDown : role;
+    entries.push(
+      entry(
+        "time-out",
+        text("command.time-out"),
+        { type: "time-out", process: id },
+        {
+          separated: true,
+          ...(noTimer !== null && { disabled: true, why: noTimer }),
+        },
+      ),
+      leaderEntry("transfer", text("command.transfer"), { type: "transfer", to: id, from: leader ?? id }, {}, [
+        leader === id ? messages.whyLeads : null,
+        down ? messages.whyDown : null,
+        votes ? null : messages.whyNoVoter,
+      ]),
+      ...(place === "learner" ? [leaderEntry("promote", messages.promote, changeOf("add-voter"))] : []),
+      leaderEntry("remove", messages.remove, changeOf("remove"), { danger: true }),
+    );
+  }
+  entries.push(
+    entry(
+      "snapshot",
+      text("command.snapshot"),
+      { type: "snapshot", process: id },
+      {
+        separated: true,
+        disabled: down || compacted,
+        ...(compacted && !down && { why: messages.whyCompacted }),
+      },
+    ),
+  );
+  if (place === "outside" || down)
+    entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { danger: true }));
+  return entries;
 }
 
 /** The menu entries that slow or restore a member's disk and one link: the slow one, or else that to the leader. */

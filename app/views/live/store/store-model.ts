@@ -5,7 +5,7 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { LeaseState } from "../../stage/store/rows.ts";
 import type { CardModel, WatchRow } from "../../stage/store/model.ts";
 import { faultOf } from "../../stage/store/clients.ts";
-import { isUnrenewed, nextToExpire, timeLeft } from "../../stage/store/leases.ts";
+import { isUnrenewed, nextToExpire, silentSince, timeLeft } from "../../stage/store/leases.ts";
 import { STORE_MESSAGES } from "./messages.ts";
 
 interface Source {
@@ -19,7 +19,7 @@ export function leaseState(lease: LeaseView, source: Source): LeaseState {
   return {
     ...lease,
     left: timeLeft(lease, view.at),
-    age: view.at - (lease.endedAt ?? lease.renewedAt),
+    age: view.at - (lease.endedAt ?? silentSince(lease)),
     owner: clientOf(lease.grantedTo, source),
     keyCount: lease.keys.length,
     isUnrenewed: isUnrenewed(lease, view),

@@ -92,6 +92,15 @@ describe("the example services", () => {
 });
 
 describe("the store", () => {
+  it("counts a lease's silence from its last keep-alive, although a new leader extends the lease", async () => {
+    const sandbox = await new Sandbox().until(10);
+    const leader = present(sandbox.view.status.leader, "a leader");
+    const { view, etcd } = await sandbox.do({ type: "crash", process: leader }).until(15);
+    const lease = [...etcd.leases.values()].find(({ grantedTo }) => grantedTo === "api-3");
+    expect(lease).toMatchObject({ by: "leader-change", renewals: 0 });
+    expect(leaseState(present(lease, "a lease"), { view, etcd, lang: "en" }).age).toBeGreaterThan(11 * SECOND);
+  });
+
   it("announces an expiry, and then reports it with the watcher that was notified", async () => {
     const sandbox = await new Sandbox().until(10);
     expect(sandbox.headline).toEqual({
@@ -101,7 +110,7 @@ describe("the store", () => {
     await sandbox.until(16);
     expect(sandbox.headline).toMatchObject({
       title: "api-3’s lease expired.",
-      detail: "etcd deleted /jobs/backup, /services/api-3 in revision 8. Watch events went to proxy.",
+      detail: "etcd deleted /jobs/backup, /services/api-3 in revision 8. Watch events were sent to proxy.",
     });
     const { view, etcd } = sandbox;
     const rows = keyRows(etcd, "");

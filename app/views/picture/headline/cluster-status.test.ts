@@ -73,7 +73,7 @@ describe("the headline", () => {
     );
     expect(headline({ members: down, cuts: new Set() }).status).toEqual({
       is: "majority-down",
-      up: 1,
+      running: 1,
       members: 3,
       needed: 2,
     });

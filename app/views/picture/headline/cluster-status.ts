@@ -17,7 +17,7 @@ export type ClusterStatus =
   | { readonly is: "leads" | "alone" | "leaderPaused"; readonly leader: ProcessId; readonly term: number }
   | { readonly is: "campaign" | "pre-campaign"; readonly candidate: ProcessId; readonly term: number }
   | { readonly is: "campaigns"; readonly count: number }
-  | { readonly is: "majority-down"; readonly up: number; readonly members: number; readonly needed: number }
+  | { readonly is: "majority-down"; readonly running: number; readonly members: number; readonly needed: number }
   | { readonly is: "majority-apart"; readonly members: number; readonly needed: number }
   /** A joint configuration needs a majority in each half. */
   | { readonly is: "majority-joint"; readonly voters: string; readonly outgoing: string }
@@ -68,8 +68,10 @@ function clusterStatusOf({ members: all, conf, cuts, leader: active }: ClusterSt
   if (leader) return { is: leader.id === active ? "leads" : "alone", leader: leader.id, term: leader.term };
   if (!hasQuorum({ members: all.map((member) => ({ ...member, conf })), cuts })) {
     if (conf.votersOutgoing.length > 0) return { is: "majority-joint", ...halves(conf) };
-    const up = conf.voters.filter(runs).length;
-    return up < needed ? { is: "majority-down", up, members, needed } : { is: "majority-apart", members, needed };
+    const count = conf.voters.filter(runs).length;
+    return count < needed
+      ? { is: "majority-down", running: count, members, needed }
+      : { is: "majority-apart", members, needed };
   }
   const candidates = running.filter((member) => member.role === "candidate").sort(latest);
   const [first, second] = candidates;

@@ -18,8 +18,8 @@ const MESSAGES = defineMessages({
     preCampaign: (candidate: string, term: number) => `${candidate} asks for pre-votes for term ${term}`,
     leaderPaused: (leader: string) => `The leader, ${leader}, is paused`,
     alone: (leader: string, term: number) => `${leader} leads term ${term}, but has lost quorum`,
-    majorityDown: (up: number, members: number, needed: number) =>
-      `No quorum: ${up} of ${members} ${up === 1 ? "is" : "are"} up, ${needed} ${needed === 1 ? "is" : "are"} needed`,
+    majorityDown: (running: number, members: number, needed: number) =>
+      `No quorum: ${running} of ${members} running, ${needed} needed`,
     majorityApart: (needed: number, members: number) => `No quorum: no ${needed} of ${members} can reach each other`,
     split: (groups: string) => `partition ${groups}`,
     joint: (outgoing: string, voters: string) => `joint configuration: ${outgoing} → ${voters}`,
@@ -46,8 +46,8 @@ const MESSAGES = defineMessages({
     preCampaign: (candidate, term) => `${candidate} 询问自己能否赢得任期 ${term}`,
     leaderPaused: (leader) => `领导者 ${leader} 已停顿`,
     alone: (leader, term) => `${leader} 是任期 ${term} 的领导者，但联系不到多数派`,
-    majorityDown: (up, members, needed) =>
-      `选不出领导者：${members} 个成员中只有 ${up} 个在运行，至少需要 ${needed} 个`,
+    majorityDown: (running, members, needed) =>
+      `选不出领导者：${members} 个成员中只有 ${running} 个在运行，至少需要 ${needed} 个`,
     majorityApart: (needed, members) => `选不出领导者：${members} 个成员中没有 ${needed} 个能互相连通`,
     split: (groups) => `分区 ${groups}`,
     joint: (outgoing, voters) => `联合配置：${outgoing} → ${voters}`,
@@ -83,7 +83,7 @@ export function describeStatus({ lang }: Language, status: ClusterStatus): strin
     case "campaigns":
       return messages.campaigns(status.count);
     case "majority-down":
-      return messages.majorityDown(status.up, status.members, status.needed);
+      return messages.majorityDown(status.running, status.members, status.needed);
     case "majority-apart":
       return messages.majorityApart(status.needed, status.members);
     case "majority-joint":

@@ -4,7 +4,6 @@ import { cellAt } from "../../../shared/view/entries.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { isQuiet, ofKind } from "../model/chain.ts";
 import { legsOf } from "../model/hops.ts";
-import { REGISTER_MESSAGES } from "../systems/register/messages.ts";
 import type { ClusterStatus, Headline } from "./cluster-status.ts";
 import { describeStatus, partitionText } from "./cluster-text.ts";
 import { STATUS_MESSAGES } from "./status-messages.ts";
@@ -27,9 +26,6 @@ export function raftTitle(language: Language, view: Mirror, head: Headline, requ
   const open = latestElection(view.candidacies).find(({ outcome }) => outcome === "open");
   const isElecting = "term" in status ? status.is !== "leads" && (open?.term ?? 0) >= status.term : isElectable;
   if (isElecting && view.status.hasQuorum && open !== undefined) return candidacyText(view, open, language);
-  // The detail counts a paused member as up.
-  if (status.is === "majority-down" && status.up < head.up)
-    return REGISTER_MESSAGES[language.lang].tooFewRun(status.up, status.members, status.needed);
   if (status.is !== "leads") return describeStatus(language, status) + messages.stop;
   const partition = partitionText(language, head);
   if (partition !== null) return partition + messages.stop;

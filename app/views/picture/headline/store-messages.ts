@@ -35,7 +35,7 @@ export const STORE_NEWS = defineMessages({
         ? "No key is attached to it, so nothing will be deleted."
         : `Unless a keep-alive renews it, etcd will delete its ${count === 1 ? "key" : `${count} keys in one revision`}.`,
     revoking: "The leader revokes it through the Raft log, which deletes any keys attached to it.",
-    notified: (names: string) => ` Watch events went to ${names}.`,
+    notified: (names: string) => ` Watch events were sent to ${names}.`,
     idle: (revision: number) => `The store is at revision ${revision}.`,
     idleDetail: "Every change to the keys creates a new revision.",
   },

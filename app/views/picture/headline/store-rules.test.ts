@@ -129,7 +129,7 @@ it.each<[Facts, RegExp]>([
     { etcd: { leases: byId(leaseView("a", null, { expiresAt: 0 })) } },
     /^A client’s lease has run out\. \| The leader revokes it/,
   ],
-  [{ typed: 29, watchers: ["x", "x", "y", "z", "idle"] }, /revision 7\. Watch events went to x, y,? and z\.$/],
+  [{ typed: 29, watchers: ["x", "x", "y", "z", "idle"] }, /revision 7\. Watch events were sent to x, y,? and z\.$/],
   [{ typed: 29, watchers: ["w", "x", "y", "z"] }, PUT],
   [{ typed: 29, watchers: ["x"], etcd: { revision: 8 } }, PUT],
 ])("the store's headline with %j", (facts, expected) => expect(chosenFor(facts)).toMatch(expected));

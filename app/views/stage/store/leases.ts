@@ -17,6 +17,8 @@ export function timeLeft({ expiresAt }: LeaseView, at: Micros): Micros | null {
 /** Rounds up, so that a countdown shows 0 only when the time is over. */
 export const wholeSeconds = (span: Micros): Micros => Math.ceil(span / SECOND) * SECOND;
 
+export const silentSince = ({ keptAliveAt, grantedAt }: LeaseView): Micros => keptAliveAt ?? grantedAt;
+
 /** Whether keep-alives have stopped. A healthy client sends one after every third of the TTL. */
 export function isUnrenewed(lease: LeaseView, view: Mirror): boolean {
   if (lease.expiresAt === null) return false;

@@ -121,7 +121,7 @@ export const STORE_RULES: readonly Rule[] = [
   [/That is revision (\d+)/, ({ truth }, revision) => truth.history.at(-1)?.main === Number(revision)],
   [/The store is at revision (\d+)/, ({ truth }, revision) => (truth.history.at(-1)?.main ?? 1) === Number(revision)],
   [
-    /Watch events went to (.+)/,
+    /Watch events were sent to (.+)/,
     (facts, names) =>
       isSameSet(
         listed(names).map(letterOf),

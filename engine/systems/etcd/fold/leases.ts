@@ -68,6 +68,7 @@ export class LeaseTracker {
         ...lease,
         expiresAt: at + Math.round((event.expiresIn * MILLION) / this.#rate(by)),
         renewedAt: at,
+        ...(event.by === "keep-alive" && { keptAliveAt: at }),
         by: event.by,
         renewals: lease.renewals + (event.by === "keep-alive" ? 1 : 0),
         state: "alive",

@@ -92,7 +92,10 @@ export function redisTrouble(view: Mirror, client: LabClientView, lang: Lang): T
   const { id, standing, identity } = client;
   const wait = waitOf(view, id);
   const replaced = replacedPrimaries(view).find((server) => keyOn(view, server)?.value === identity);
-  if (standing === "stale-holder" && replaced !== undefined) return { denial: messages.onReplaced(replaced) };
+  // A key that was copied in time has outlived the failover, whatever the old primary still keeps.
+  const hasExpired = view.lab?.held.findLast((hold) => hold.identity === identity)?.ending === "expired";
+  if (standing === "stale-holder" && replaced !== undefined && !hasExpired)
+    return { denial: messages.onReplaced(replaced) };
   if (isWaitingForCopy(view, client)) {
     const isBlocked = wait !== undefined && view.at >= wait.sentAt + quietSpan(view);
     return { short: isBlocked ? messages.blocked : [] };

@@ -33,8 +33,6 @@ export const REGISTER_MESSAGES = defineMessages({
     preVotes: (id: string | null) => `${id ?? "it"} asks for pre-votes`,
     realVotes: "then for votes",
     noMajority: "no majority votes for it",
-    tooFewRun: (running: number, all: number, needed: number) =>
-      `No quorum: ${running} of ${all} running, ${needed} needed.`,
     split: (needed: number) => `A split vote: no candidate has ${needed} votes.`,
     wasSplit: (needed: number) => `The vote was split: nobody got ${needed} votes.`,
   },
@@ -70,8 +68,6 @@ export const REGISTER_MESSAGES = defineMessages({
     preVotes: (id) => (id === null ? "它请求预投票" : `${id} 请求预投票`),
     realVotes: "再请求投票",
     noMajority: "没有得到多数选票",
-    tooFewRun: (running, all, needed) =>
-      `选不出领导者：${all} 个成员中只有 ${running} 个既未宕机也未停顿，至少需要 ${needed} 个。`,
     split: (needed) => `选票分散：没有候选者得到 ${needed} 票。`,
     wasSplit: (needed) => `选票分散了：没有人得到 ${needed} 票。`,
   },

@@ -126,10 +126,6 @@ export const HEADLINE_RULES: Rules = [
   [/(n\d) asks for (pre-)?votes(?: for term \d+)?/, (facts, id, pre) => inRole(facts, `${pre}candidate`).includes(id)],
   [/(\d) candidates ask for votes/, (facts, count) => inRole(facts, "candidate").length === Number(count)],
   [
-    /No quorum: (\d) of (\d) (?:is|are) up, (\d) (?:is|are) needed/,
-    (facts, up, all, needed) => hasNoQuorum(facts) && areUp(facts, up, all) && isHalfAndOne(needed, all),
-  ],
-  [
     /No quorum: (\d) of (\d) running, (\d) needed/,
     (facts, count, all, needed) =>
       hasNoQuorum(facts) && areUp(facts, count, all, facts.truth.running) && isHalfAndOne(needed, all),
