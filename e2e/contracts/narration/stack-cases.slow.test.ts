@@ -62,6 +62,7 @@ it.each([
     `${SET_NX}; at 1; cut n1 n2 s1; at 18`,
     ["A’s stamp: No. Its key is on n1, a replaced primary", "B and C still ask n1, the replaced primary"],
   ],
+  [`${SET_NX}; at 1.3; pause n1; pause A; at 12`, [/^A’s stamp: No\..*[Ee]xpired/]],
   [`${SET_NX}; at 1; crash n1; at 3; restart n1; at 4.5`, ["n1 and n2 each act as the primary"]],
   [`${WAIT_ON_THREE}; at 1; crash n1; at 3`, ["WAIT had made sure only that some replica had it"]],
   [`${WAIT}; at 1; crash n2; at 9`, ["A: I give up."]],

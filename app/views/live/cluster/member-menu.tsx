@@ -39,6 +39,7 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
   const messages = useMessages(TOOL_MESSAGES);
   const actionMessages = useMessages(ACTION_MESSAGES);
   const player = usePlayer();
+  const entry = useCommandEntry();
   const whyEntry = useWhyEntry(id);
   const target = targetIn(
     useView((view) => view),
@@ -51,9 +52,9 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
 
   const faults = offersFor(target, "restart", "crash", "resume", "pause", "isolate", "reconnect");
   const entries = faultEntries(faults, player, lang).map((one): MenuEntry => ({ ...one, isMain: true }));
-  const wipe = (): void => void player.dispatch({ type: "wipe", process: id });
-  if (down) entries.push({ id: "wipe", title: text("command.wipe"), onSelect: wipe, danger: true });
-  entries.push(...(hasRaft ? raftEntries : []), ...slowEntries);
+  if (down) entries.push(entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { danger: true }));
+  if (hasRaft) entries.push(...raftEntries);
+  entries.push(...slowEntries);
   if (onWrite !== null)
     entries.push({
       id: "write",
@@ -102,23 +103,22 @@ export function ServerMenu({ id, ...menu }: Omit<Props, "onWrite" | "more">) {
   );
 }
 
+function useCommandEntry(): (name: string, title: string, command: Command, more?: Partial<MenuEntry>) => MenuEntry {
+  const player = usePlayer();
+  return (name, title, command, more) => ({ id: name, title, onSelect: () => void player.dispatch(command), ...more });
+}
+
 /** The menu entries that only a member of a Raft cluster has: its timer, its membership and its snapshot. */
 function useRaftEntries(id: ProcessId, down: boolean): MenuEntry[] {
   const text = useText();
   const messages = useMessages(TOOL_MESSAGES);
-  const player = usePlayer();
+  const entry = useCommandEntry();
   const leader = useView(leaderId);
   const leads = useView(roleOf(id)) === "leader";
   const place = useView(confPlaceOf(id));
   const compacted = useView((view) => {
     const applied = view.members.get(id)?.applied ?? 0;
     return applied === 0 || (view.logs.get(id)?.firstIndex ?? 1) > applied;
-  });
-  const entry = (name: string, title: string, command: Command, more: Partial<MenuEntry> = {}): MenuEntry => ({
-    id: name,
-    title,
-    onSelect: () => void player.dispatch(command),
-    ...more,
   });
 
   const changeOf = (operation: MembershipStep["operation"]): Command => ({

@@ -105,12 +105,15 @@ function holdersOf(truth: RedisTruth, who: string): string[] {
   );
 }
 
-/** A client that is wrong, although a primary has its key, must be told which one. */
+/** A client that is wrong, although a primary has its key, must be told which one, unless the key ran out. */
 function replacedStamps({ shown: { cards, store: shown }, truth }: Known): Claim[] {
   return cards.flatMap(({ name, stamp, isJudged }): Claim[] => {
     if (!isJudged || stamp === null || stamp.isTrue) return [];
     const [words = ""] = stamp.wordings;
-    const replaced = holdersOf(truth, name).find((id) => id !== shown.member);
+    const value = truth.identities.get(name);
+    const copy = truth.changes.findLast((change) => change.value === value && change.server === shown.member);
+    const hasRunOut = timeOf(copy?.expireAt ?? Infinity) <= truth.at;
+    const replaced = hasRunOut ? undefined : holdersOf(truth, name).find((id) => id !== shown.member);
     return [[`${name}’s stamp: ${words}`, /on (n\d), a replaced primary/.exec(words)?.[1] === replaced]];
   });
 }
