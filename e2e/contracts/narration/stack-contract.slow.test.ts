@@ -152,7 +152,7 @@ it.each(SEEDS.flatMap((seed) => [2 * seed, 2 * seed + 1]))("random etcdctl comma
   for (let i = 0; i < 40; i++) await type(pick(rng, [200 * MS, 200 * MS, 5 * SECOND]));
   await watched.suffer(rng, type);
   expect(watched.failures()).toBe("");
-  for (const pattern of [/^try to put /, /^Watch events went/, /had no effect$/, /lease expired$/])
+  for (const pattern of [/^try to put /, /^Watch events were sent/, /had no effect$/, /lease expired$/])
     expect([...watched.said]).toContainEqual(expect.stringMatching(pattern));
 });
 

@@ -47,7 +47,7 @@ const MESSAGES = defineMessages({
     leaderPaused: (leader) => `领导者 ${leader} 已停顿`,
     alone: (leader, term) => `${leader} 是任期 ${term} 的领导者，但联系不到多数派`,
     majorityDown: (running, members, needed) =>
-      `选不出领导者：${members} 个成员中只有 ${running} 个在运行，至少需要 ${needed} 个`,
+      `选不出领导者：${members} 个成员中只有 ${running} 个既未宕机也未停顿，至少需要 ${needed} 个`,
     majorityApart: (needed, members) => `选不出领导者：${members} 个成员中没有 ${needed} 个能互相连通`,
     split: (groups) => `分区 ${groups}`,
     joint: (outgoing, voters) => `联合配置：${outgoing} → ${voters}`,
