@@ -545,11 +545,3 @@ describe("the view", () => {
       expect(new Set(cluster.noted(what).map(({ figures }) => figures["term"]))).toEqual(new Set([1, 2]));
   });
 });
-
-it("the cut of the only link between two members isolates neither of them by name", async () => {
-  const cluster = new Cluster(19, { members: 2 });
-  await cluster.go(20_000);
-  cluster.order({ type: "partition", groups: [[id("n1")], [id("n2")]] });
-  await cluster.go(1_000);
-  expect(cluster.run.keyframe().scenes?.filter(isFault)).toMatchObject([{ what: "cut" }]);
-});

@@ -125,9 +125,7 @@ export class Conditions {
     const [first] = links;
     if (first === undefined) return;
     const alone = [first.from, first.to].find((id) => this.#isIsolated(id, links, ways));
-    // The one link between two servers has no side that is the isolated one.
-    const isOnlyLink = links.length === 2 && joinsMembers(first) && this.#members.all().length === 2;
-    if (alone !== undefined && links.length > 1 && !isOnlyLink)
+    if (alone !== undefined && links.length > 1)
       return this.#notes.add({ ...traced, process: alone }, `${what}-off`, {});
     if (what === "mended" && links.length > 2 && this.view.cuts.length === 0)
       return this.#notes.add(traced, "healed", {});
