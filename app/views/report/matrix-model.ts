@@ -16,7 +16,8 @@ import {
   programOf,
   switchedOffIn,
 } from "../../../engine/api/lock-labs.ts";
-import { listingId, listingOf } from "../live/panels/code/listings.ts";
+import { listingId } from "../live/panels/code/listing-reader.ts";
+import { pseudoListingOf } from "../live/panels/code/pseudo-listings.ts";
 
 export interface Row {
   /** From 1. Null for a step that the listing does not show, whose text is then the step's name. */
@@ -37,7 +38,7 @@ type Site = Pick<LabFault, "program" | "step">;
 
 /** The search always uses the counter where the program can. */
 export const pseudoCodeOf = (program: string) =>
-  listingOf(listingId({ program, usesCounter: hasResource(program) }), "pseudo");
+  pseudoListingOf(listingId({ program, usesCounter: hasResource(program) }));
 
 /** The number of a step's line, from 1. Unlike the debugger's stops, this includes background steps. */
 export function lineOf({ program, step }: Site): number | null {

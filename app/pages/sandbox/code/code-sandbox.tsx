@@ -12,7 +12,7 @@ import { useSession } from "../../../views/live/debugger/session-state.ts";
 import { useClients, usePositionOf } from "../../../views/live/debugger/use-clients.ts";
 import { LockStage } from "../../../views/live/lock/stage.tsx";
 import { LockHeadline } from "../../../views/live/plain/lock-headline.tsx";
-import { listingId } from "../../../views/live/panels/code/listings.ts";
+import { listingId } from "../../../views/live/panels/code/listing-reader.ts";
 import { type LabSpec, refusalIn, STARTING, useSearch } from "../../failures/search.ts";
 import { endIdleWorkers, repeatTrial } from "../../failures/worker.ts";
 import { Frame } from "../frame.tsx";

@@ -3,7 +3,7 @@ import type { BreakpointHit, LabClientView, ProcessId } from "../../../../engine
 import { placeOf } from "../../../../engine/api/lock-labs.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { Question } from "../../stage/lock/card-model.ts";
-import { listingId } from "../panels/code/listings.ts";
+import { listingId } from "../panels/code/listing-reader.ts";
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 import { type DebuggerView, positionOf, questionOf } from "./position.ts";
 import { listedClient, useSelectedClient } from "./selection.ts";

@@ -2,7 +2,7 @@
 import { DEBUGGER_MESSAGES } from "./messages.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { localizeComment } from "../panels/code/comments.ts";
-import { listingId, programIn } from "../panels/code/listings.ts";
+import { listingId, programIn } from "../panels/code/listing-reader.ts";
 import { useCallback, useMemo } from "react";
 import { clientName, type LabClientView } from "../../../../engine/index.ts";
 import {

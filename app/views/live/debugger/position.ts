@@ -2,7 +2,8 @@
 import type { Question } from "../../stage/lock/card-model.ts";
 import { type BreakpointHit, isDown, type LabClientView, type ProcessId } from "../../../../engine/index.ts";
 import { isBlocked, linesOfMove, type ListingLanguage, mainThreadOf } from "../../../../engine/api/lock-labs.ts";
-import { languagesFor, listingOf, listingId } from "../panels/code/listings.ts";
+import { listingId } from "../panels/code/listing-reader.ts";
+import { languagesFor, listingOf } from "../panels/code/listings.ts";
 
 /** One move of a client can pass several lines. `index` counts those that the user has stepped over. */
 export interface Cursor {

@@ -13,7 +13,8 @@ import {
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { registerLineSteps } from "../../../playback/live/line-steps.ts";
 import { readRunState, runsStore } from "../../../playback/store/run-state.ts";
-import { listingOf, listingId, programIn } from "../panels/code/listings.ts";
+import { listingId, programIn } from "../panels/code/listing-reader.ts";
+import { listingOf } from "../panels/code/listings.ts";
 import { localStepsIn } from "./local-steps.ts";
 import { breakpointKey, linesOf, type Position, positionOf } from "./position.ts";
 import { type Report, reportOfLine } from "./report.ts";

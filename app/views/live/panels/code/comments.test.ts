@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { LANGUAGES, variantsIn } from "../../../../../engine/labs/listings/listings.ts";
 import { CHINESE_COMMENTS } from "./comments-zh.ts";
 import { COMMENT, localizeComment } from "./comments.ts";
-import { LISTING_FILES, listingId, listingOf } from "./listings.ts";
+import { listingId } from "./listing-reader.ts";
+import { LISTING_FILES, listingOf } from "./listings.ts";
 
 it("every comment of every listing has a translation, and every translation has a comment", () => {
   const comments = [...variantsIn(LISTING_FILES).keys()]

@@ -5,7 +5,8 @@ import { declarationOf, hasResource, switchedOffIn } from "../../../../../engine
 import { describe, expect, it } from "vitest";
 import { PROGRAMS, programNamed } from "../../../../../engine/labs/systems.ts";
 import { FILE_NAMES, variantsIn } from "../../../../../engine/labs/listings/listings.ts";
-import { languagesFor, LISTING_FILES, listingId, listingOf } from "./listings.ts";
+import { listingId } from "./listing-reader.ts";
+import { languagesFor, LISTING_FILES, listingOf } from "./listings.ts";
 
 const variants = variantsIn(LISTING_FILES);
 const cases = [...variants.keys()].flatMap((program) =>
