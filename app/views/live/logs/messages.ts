@@ -36,6 +36,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `${at} is skipped: only logs can be set.`;
         case "column":
           return `The column “${shorten(note.text, QUOTED_MAX)}” is skipped: only logs can be set.`;
+        case "remark":
+          return `${at}: “${shorten(note.text, QUOTED_MAX)}” is skipped, because only logs can be set.`;
         case "may-be-header":
           return `${at} is read as a log. If it lists the indexes, label it “index”.`;
         case "may-be-title":
@@ -122,6 +124,8 @@ export const LOGS_MESSAGES = defineMessages({
           return `已跳过${at}：只能设置日志。`;
         case "column":
           return `已跳过“${shorten(note.text, QUOTED_MAX)}”列：只能设置日志。`;
+        case "remark":
+          return `已跳过${at}的“${shorten(note.text, QUOTED_MAX)}”：只能设置日志。`;
         case "may-be-header":
           return `${at}被读作一份日志。如果它列出的是索引，请把它的标签写成“索引”。`;
         case "may-be-title":

@@ -26,6 +26,53 @@ it.each([
   expect(parseLogs(formatLogs({ logs: LOGS, labels }))).toMatchObject({ logs: LOGS });
 });
 
+const SERVERS = ["Server 1", "Server 2", "Server 3"];
+
+it.each([
+  ["Server 1   1 1 2\nServer 2   1\nServer 3", SERVERS, ""],
+  ["Server 1 1 1 2\nServer 2 1\nServer 3", SERVERS, ""],
+  ["Server     1  2  3\nServer 1   1  1  2\nServer 2   1\nServer 3   -", SERVERS, "1 header"],
+  ["Server 1 2 3\nServer 1 1 1 2\nServer 2 1\nServer 3", SERVERS, "1 header"],
+  ["           1  2  3\nServer 1   T1 T1 T2\nServer 2   T1\nServer 3   -", SERVERS, "1 header"],
+  ["Leader 1 1 2\nFollower 1 [1]\nFollower 2 []", ["Leader", "Follower 1", "Follower 2"], ""],
+  ["Raft 0  1 1 2\nRaft 1  1\nRaft 2", ["Raft 0", "Raft 1", "Raft 2"], ""],
+  ["S1: T1 T1 T2\nS2: t1\nS3:", ["S1", "S2", "S3"], ""],
+  [
+    "| | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | T1 | T1 | T2 |\n| S2 | T1 | | |\n| S3 | | | |",
+    ["S1", "S2", "S3"],
+    "1 header, 2 rule",
+  ],
+  ["\t1\t2\t3\nS1\tterm 1\tterm 1\tterm 2\nS2\tterm 1\t\t\nS3\t\t\t", ["S1", "S2", "S3"], "1 header"],
+  ["T1 T1 T2\nT1\n[]", ["", "", ""], ""],
+  ["T1 1 1 2\nT2 1\nT3", ["T1", "T2", "T3"], ""],
+  ["leader for term 8 1 1 2\n(a) 1\n(b)", ["leader", "(a)", "(b)"], "1 remark"],
+  ["the leader of term 8: 1 1 2\n(a) 1\n(b)", ["leader", "(a)", "(b)"], "1 remark"],
+  ["log index,1,2,3\nLeader (term 8),1,1,2\n(a),1,,\n(b),,,", ["Leader", "(a)", "(b)"], "1 header, 2 remark"],
+  [
+    "| | 1 | 2 | 3 |\n| leader for term 8 | 1 | 1 | 2 |\n| (a) | 1 | | |\n| (b) | | | |",
+    ["leader", "(a)", "(b)"],
+    "1 header, 2 remark",
+  ],
+  [
+    "1 2 3 log index\n1 1 2 leader for term 8\n(a) 1 possible followers\n(b)",
+    ["leader", "(a)", "(b)"],
+    "1 header, 2 remark, 3 remark",
+  ],
+  [
+    "log index 1 2 3\nleader for term 8\n1 1 2\npossible followers\n(a) 1\n(b)",
+    ["leader", "(a)", "(b)"],
+    "1 header, 3 remark, 4 remark",
+  ],
+  ["S1 (leader) 1 1 2\nS2 (term 2) 1\nS3 (follower, term 2)", ["S1 (leader)", "S2 (term 2)", "S3"], "3 remark"],
+  ["Server 1 (leader)  1 1 2\nServer 2  1\nServer 3", SERVERS, "1 remark"],
+  ["S1 1 1 2  <- leader\nS2 1 (follower)\nS3", ["S1", "S2", "S3"], "1 remark, 2 remark"],
+])("%j has the labels %j, and the notes %j", (text, labels, notes) => {
+  const read = parseLogs(text);
+  expect(read).toMatchObject({ logs: LOGS, labels });
+  expect("notes" in read && read.notes.map(({ line, kind }) => `${line} ${kind}`).join(", ")).toBe(notes);
+  expect(parseLogs(formatLogs({ logs: LOGS, labels }))).toEqual({ logs: LOGS, labels, notes: [] });
+});
+
 const BODY = "S1 1 1 2\nS2 1\nS3";
 const CELLS = "| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |";
 
@@ -131,12 +178,11 @@ it.each([
   ["1.5 2", "“1.5” is not a term."],
   ["1 1e2", "“1e2” is not a term."],
   ["(a) 1 x 2", "“x” is not a term."],
-  ["t1 t1 t4", "“t1” is not a term."],
   ["(a) 1 1 (b) 1", "“b” is not a term."],
   ["n2 1 1\nn1 1", "Line 1: “n2” names another member."],
   ["a 1 1\nb 1\na 1", "Line 3: an earlier log also has the label “a”."],
-  ["Server 1 1 1\nServer 2 1", "the label “Server”. If a label ends in a number, put a colon after it."],
-  ["the leader for term 8: 1", "the label “the leader for term 8” is longer than 12 characters."],
+  ["Server 1 1 1\nServer 2 1\nServer 2 1", "the label “Server”. If a label ends in a number, put a colon after it."],
+  ["the one in Oslo: 1", "the label “the one in Oslo” is longer than 12 characters."],
 ])("%j is refused", (text, reason) => {
   expect(LOGS_MESSAGES.en.problem(parseLogs(text) as LogsProblem)).toContain(reason);
 });

@@ -2,6 +2,7 @@
 import { flawIn, INITIAL_ENTRIES_MAX, INITIAL_TERM_MAX, MEMBERS_MAX } from "../../../../engine/index.ts";
 import { LABEL_LENGTH_MAX, type Labels } from "../../../shared/link/labels.ts";
 import { withoutHeader } from "./header.ts";
+import { withPlainLabels } from "./labels.ts";
 import { withoutPairs } from "./pairs.ts";
 import type { LogsProblem, Note } from "./problems.ts";
 import { isBracketed, isNumber, type Row, rowsIn } from "./rows.ts";
@@ -54,7 +55,7 @@ function possibleTitle([first]: readonly Row[]): Note[] {
 
 /** Leaves one row for each member, whose words should all be terms. */
 function membersIn(text: string): { readonly rows: readonly Row[]; readonly notes: readonly Note[] } | LogsProblem {
-  const all = rowsIn(text);
+  const { rows: all, notes: remarks } = withPlainLabels(rowsIn(text));
   const body = withoutTitles(all);
   const linesOf = (kind: Note["kind"]): number[] => body.notes.flatMap((note) => (note.kind === kind ? note.line : []));
   const table = withoutHeader(body.rows, linesOf("rule"));
@@ -71,7 +72,7 @@ function membersIn(text: string): { readonly rows: readonly Row[]; readonly note
   if (broken !== undefined) return { line: broken.line, why: "gap" };
   return {
     rows: terms.rows.map((row) => ({ ...row, words: row.words.filter((word) => !PLACEHOLDER.test(word)) })),
-    notes: [...body.notes, ...table.notes, ...terms.notes, ...possibleTitle(terms.rows)].sort(
+    notes: [...remarks, ...body.notes, ...table.notes, ...terms.notes, ...possibleTitle(terms.rows)].sort(
       (a, b) => a.line - b.line,
     ),
   };

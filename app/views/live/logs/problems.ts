@@ -20,5 +20,5 @@ export type LogsProblem = { readonly line: number } & (
 export type Note = { readonly line: number } & (
   | { readonly kind: "title" | "rule" | "header" | "header-from-0" | "state" | "may-be-header" | "may-be-pair" }
   | { readonly kind: "may-be-title" | "index-term" | "term-index" | "term-command" }
-  | { readonly kind: "column"; readonly text: string }
+  | { readonly kind: "column" | "remark"; readonly text: string }
 );

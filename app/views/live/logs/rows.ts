@@ -68,7 +68,7 @@ export function labelled(text: string): Pick<Row, "label" | "words"> {
   return { label, words: wordsIn(rest.slice(whole.length)) };
 }
 
-function rowOf(text: string, line: number): Row {
+export function rowOf(text: string, line: number): Row {
   const end = CELL_ENDS.find((pattern) => pattern.test(text));
   const cells = end === undefined ? [text] : text.replace(/^\s*\|/, "").split(end);
   return { line, text: text.trim(), ...labelled(text), cells: cells.map((cell) => cell.trim()) };

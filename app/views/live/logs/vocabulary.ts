@@ -7,6 +7,9 @@ const MEMBER = "(?:server|node|member|peer|replica|machine|name)s?(?: id)?|id|�
 const LOG = "logs?|(?:log )?entr(?:y|ies)|(?:log )?terms|日志|条目|日志条目";
 const STATE = String.raw`current[ _]?term|commit(?:[ _]?index|ted)?|voted[ _]?for|(?:next|match)[ _]?index|last[ _]?(?:applied|(?:log[ _]?)?(?:term|index))|role|state|当前任期|提交索引|角色|状态`;
 
+/** The source of a pattern for what a table says that a member is. */
+export const ROLE = "(?:(?:old|new|current|former|stale|possible) )?(?:leader|followers?|candidate)";
+
 /** The label of a row of indexes, which may share its cell with the heading of the labels, as in "Server \ Index". */
 export const INDEX_WORD = anyOf(
   String.raw`[([]?(?:(?:${MEMBER})\s*[/\\]\s*)?(?:${INDEX})(?:\s*[/\\]\s*(?:${MEMBER}))?[)\]]?\s*[:=→]?`,
