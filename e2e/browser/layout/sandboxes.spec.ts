@@ -20,7 +20,7 @@ const CONTROLS = "a[href], button, select, input, textarea, summary, [role=butto
 for (const [sandbox, limit, primary, settled] of [
   ["locks", 35, "Pause A just before its write", "C watches B"],
   ["etcd", 35, "Crash api-2", "10.0.0.13:8080"],
-  ["raft", 28, "Crash the leader", "committed up to 1"],
+  ["raft", 29, "Crash the leader", "committed up to 1"],
 ] as const)
   test(`${sandbox} opens with at most ${limit} controls, and one primary button`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 700 });
@@ -33,6 +33,8 @@ for (const [sandbox, limit, primary, settled] of [
     expect(count).toBeGreaterThan(15);
     expect(count).toBeLessThanOrEqual(limit);
     await expect(page.locator("[data-look=solid]")).toHaveText([primary]);
+    await page.getByRole("banner").getByRole("button", { name: "Embed", exact: true }).click();
+    await expect(page.getByRole("dialog").locator("iframe")).toBeVisible();
   });
 
 /** Each step presses a button, and ends when its text is on the page. */
