@@ -1,6 +1,6 @@
 /** The bar under a story's stage, and the drawer that it opens. */
 import { lazy, type ComponentType, type MouseEvent, Suspense, useRef, useState } from "react";
-import { backMove, nextMove } from "../../playback/replay/moves.ts";
+import { backMove, type Move, nextMove } from "../../playback/replay/moves.ts";
 import { isTravelling } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -56,6 +56,9 @@ export function Bar({ place }: { readonly place: number }) {
   );
 }
 
+/** These moves give something up, so the second click of a double click must not make them. */
+const DELIBERATE: readonly (Move["kind"] | undefined)[] = ["skip-question", "skip-turn", "rejoin", "rejoin-question"];
+
 /** Back and Next move within the story, and at its ends within the course. */
 function useSteps(place: number): Steps {
   const { lang, of } = useStoryStrings();
@@ -69,7 +72,9 @@ function useSteps(place: number): Steps {
   const outer = courseSteps(place, lang);
   const back = backMove(player);
   const move = nextMove(player);
-  const run = (): void => void (isBusy || move?.run());
+  const run = ({ detail }: MouseEvent): void => {
+    if (!isBusy && !(detail > 1 && DELIBERATE.includes(move?.kind))) void move?.run();
+  };
   const atEnd = place > 0 ? outer.next : nextButton(messages.end, messages.again, () => void player.open(0));
   const next =
     move === null

@@ -1,7 +1,7 @@
 /** Keeps the scene in the URL and the reader's actions in the history entry, so that reload and Back return to them. */
 import { stepOfStory } from "../../../engine/api/replay.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
-import { shownAnswer } from "../../playback/replay/predictions.ts";
+import { predictionResult } from "../../playback/replay/predictions.ts";
 import { sceneIndex } from "../../playback/replay/state.ts";
 import { fingerprint } from "../../shared/fingerprint.ts";
 import { finishSteps, savePredictions } from "../../shared/progress.ts";
@@ -85,15 +85,10 @@ function keepProgress(player: ReplayPlayback): void {
   player.subscribe(check);
 }
 
-/** A reader who has seen the answer cannot predict it, so on each visit only the first reply counts. */
 function keepPrediction(player: ReplayPlayback): void {
-  let isAnswered = false;
-  player.subscribe(() => {
-    const { answer } = shownAnswer(player.state) ?? {};
-    if (isAnswered || answer === undefined) return;
-    isAnswered = true;
-    const choice = player.state.guess?.choice ?? null;
-    if (choice !== null) savePredictions({ [player.story.id]: choice === answer });
+  player.store.subscribe((state, before) => {
+    const isRight = state.guess === before.guess ? undefined : predictionResult(state);
+    if (isRight !== undefined) savePredictions({ [player.story.id]: isRight });
   });
 }
 

@@ -1,7 +1,6 @@
 /** All scenes of a story, chapter by chapter. Those that the reader has passed in this chapter also have their text. */
 import type { Edge, Localized } from "../../../engine/api/replay.ts";
 import { oneLine } from "../../i18n/messages.ts";
-import { hidesTitles } from "../../playback/replay/predictions.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { SceneNumber } from "../../views/stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
@@ -30,11 +29,12 @@ export function SceneList() {
   const { script } = player.story;
   const { first, scenes, heading } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
-  const isSecret = useReplayState(hidesTitles);
+  const question = useReplayState(() => player.openQuestion());
   const scripted = script.scenes.map((scene, index): Row => ({ ...scene, index }));
   const shown = scenes.map((scene, place): Row => ({ ...scene, place }));
   const after = first + shown.filter(({ index }) => index !== null).length;
   const rows = [...scripted.slice(0, first), ...shown, ...scripted.slice(after)];
+  const firstHidden = rows.findIndex(({ index }) => index === question);
   const headingOf = ({ index, place }: Row): Localized | undefined => {
     if (place !== undefined || index === first) return place === 0 ? heading : undefined;
     return index === 0 ? script.title : script.scenes[index ?? 0]?.chapter?.heading;
@@ -43,7 +43,7 @@ export function SceneList() {
     <ol className={css["scenes"]} aria-label={strings.scenes}>
       {rows.map((row, i) => {
         const { index, edge, title, text, place } = row;
-        const isHidden = isSecret && i > first + now;
+        const isHidden = firstHidden >= 0 && i >= firstHidden;
         const above = isHidden ? undefined : headingOf(row);
         const told = edge ? strings.edges[edge] : strings.of(title);
         const label = isHidden ? PREDICTION_MESSAGES[strings.lang].hiddenTitle : told;

@@ -4,7 +4,7 @@ import { FENCING } from "../../../engine/story/scripts/locks/fencing.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import { computeInPage } from "../testing.ts";
 import { backMove, nextMove } from "./moves.ts";
-import { hidesTitles, knownUntil, shownAnswer, shownQuestion } from "./predictions.ts";
+import { knownUntil, predictionResult, shownAnswer, shownQuestion } from "./predictions.ts";
 import { Presentation } from "./presentation.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 import { sceneIndex } from "./state.ts";
@@ -30,9 +30,9 @@ describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
     const player = await atQuestion();
     const { state } = player;
     expect([shown(player), state.at]).toEqual(["2 question", state.chapter.scenes[1]!.stillTime]);
-    expect([nextMove(player)?.kind, hidesTitles(state), knownUntil(state)]).toEqual([
+    expect([nextMove(player)?.kind, player.openQuestion(), knownUntil(state)]).toEqual([
       "skip-question",
-      true,
+      2,
       state.at + 1,
     ]);
   });
@@ -55,14 +55,41 @@ describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
     expect(shown(leaving)).toBe("2");
   });
 
-  it("shows no answer to a reader who has not seen the question, or who has changed the run since", async () => {
+  it("shows no answer to a reader who has not seen the question", () => {
     const jumping = new ReplayPlayer(bundle, computeInPage, { autoplay, asks: true });
+    expect(jumping.openQuestion()).toBe(2);
     jumping.showStill(2);
-    expect(shown(jumping)).toBe("3");
-    const acting = await atQuestion();
-    await acting.dispatch({ type: "crash", process: "n2" as ProcessId });
-    acting.showStill(acting.state.chapter.scenes.findIndex(({ index }) => index === 2));
-    expect(shown(acting)).toBe("3");
+    expect([shown(jumping), jumping.openQuestion()]).toEqual(["3", undefined]);
+  });
+
+  it("counts a reply only before the reader has gone past the question", async () => {
+    const player = await atQuestion();
+    player.guess(0);
+    expect(predictionResult(player.state)).toBe(player.state.chapter.scenes[2]!.ask!.answer === 0);
+    player.pass(1_000);
+    await backMove(player)?.();
+    await nextMove(player)?.run();
+    player.guess(1);
+    expect([predictionResult(player.state), player.state.guess?.isLate]).toEqual([undefined, true]);
+  });
+
+  it("ends Play before the answer after a fault at the question, and then offers that question", async () => {
+    const player = await atQuestion();
+    await player.dispatch({ type: "crash", process: "n2" as ProcessId });
+    player.pause();
+    player.play();
+    player.pass(1_000);
+    expect([shown(player), nextMove(player)?.kind]).toEqual(["2", "rejoin-question"]);
+    await nextMove(player)?.run();
+    expect([shown(player), player.state.guess?.isLate]).toEqual(["2 question", false]);
+  });
+
+  it("leaves the rest of the story to a reader who acts after seeing the answer", async () => {
+    const player = await atQuestion();
+    player.showStill(2);
+    player.showStill(1);
+    await player.dispatch({ type: "crash", process: "n2" as ProcessId });
+    expect(player.state.chapter.missed).toEqual([]);
   });
 });
 

@@ -1,6 +1,12 @@
 /** What a lesson or a talk shows of a prediction: first its question, and then its answer. */
 import type { Micros } from "../../../engine/index.ts";
-import type { EvaluatedPrediction } from "../../../engine/api/replay.ts";
+import {
+  type Chapter,
+  endingAt,
+  type EvaluatedPrediction,
+  type Replay,
+  type StoryScript,
+} from "../../../engine/api/replay.ts";
 import { isAsking, questionRest, type ReplayState, sceneStill } from "./state.ts";
 
 /** It takes the caption's place, and stays there while the run travels to the scene that it is about. */
@@ -15,8 +21,32 @@ export function shownAnswer(state: ReplayState): EvaluatedPrediction | undefined
   return state.guess?.index === index && state.playbackTime >= sceneStill(state, state.scene) ? ask : undefined;
 }
 
-/** Whether the titles after the scene on screen would give an answer away. */
-export const hidesTitles = (state: ReplayState): boolean => questionRest(state) !== undefined;
+/** Whether the reader's prediction is right. Undefined if there is none, or if it came too late to count. */
+export function predictionResult({ guess, chapter }: ReplayState): boolean | undefined {
+  if (guess === null || guess.choice === null || guess.isLate) return undefined;
+  const { ask } = chapter.scenes.find(({ index }) => index === guess.index) ?? {};
+  return ask && ask.answer === guess.choice;
+}
+
+/** The index of the first scene that has a question and lies beyond all that the reader has seen. */
+export function openQuestion({ scenes }: StoryScript, { furthest }: ReplayState): number | undefined {
+  const open = scenes.findIndex(({ ask }, index) => ask !== undefined && index > furthest);
+  return open < 0 ? undefined : open;
+}
+
+/**
+ * After a reader's action, a run may have the answer's scene but be unfit for its question. The chapter then ends
+ * before that scene, so that neither Next nor Play shows the answer unasked.
+ */
+export function beforeUnasked(chapter: Chapter, { userActions }: Replay, question: number | undefined): Chapter {
+  const place = chapter.scenes.findIndex(({ index }) => index === question);
+  const answer = chapter.scenes[place];
+  if (answer === undefined || answer.ask !== undefined || userActions.some(({ at }) => at >= answer.from))
+    return chapter;
+  const missed = [...chapter.scenes.slice(place).flatMap(({ index }) => index ?? []), ...chapter.missed];
+  const to = answer.from - 1;
+  return endingAt({ ...chapter, scenes: chapter.scenes.slice(0, place), tailTo: to, missed, waits: false }, to);
+}
 
 /**
  * The story time at which a timeline ends. While a turn waits for the reader, the rest of the replay is not what will

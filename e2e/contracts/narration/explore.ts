@@ -1,4 +1,5 @@
 /** Drives a story's player as a user would, with the actions that the stage offers. */
+import type { ReplayOptions } from "../../../app/playback/replay/controls.ts";
 import { ReplayPlayer } from "../../../app/playback/replay/replay-player.ts";
 import { isAnsweredWrongly } from "../../../app/playback/replay/state.ts";
 import { cacheReplays, type RecordReplay, replayAtStop } from "../../../app/playback/replay/stops.ts";
@@ -17,13 +18,13 @@ export class Explorer {
   readonly player: ReplayPlayer;
   readonly #recordReplay: RecordReplay;
 
-  constructor(story: ScriptedStory) {
+  constructor(story: ScriptedStory, options: ReplayOptions = { autoplay: false }) {
     const bundle = { story, replay: replayOf(story) };
     this.#recordReplay = cacheReplays(bundle, async (plot, own) => recordReplay(ALL_SYSTEMS, plot, own));
     this.player = new ReplayPlayer(
       bundle,
       (task) => task({ recordReplay: this.#recordReplay } as Required<Coordinator>),
-      { autoplay: false },
+      options,
     );
   }
 

@@ -1,5 +1,4 @@
 import { lengthOf, type TimeScale } from "../../../../engine/api/replay.ts";
-import { hidesTitles } from "../../../playback/replay/predictions.ts";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { SceneNumber } from "../../stage/timeline/scene-number.tsx";
 import { useStoryStrings } from "../../stage/words/strings.ts";
@@ -17,8 +16,9 @@ export function SceneMarks({ scale, times }: Props) {
   const player = useReplayPlayback();
   const { scenes } = useReplayState(({ chapter }) => chapter);
   const now = useReplayState(({ scene }) => scene);
-  const isSecret = useReplayState(hidesTitles);
-  const titles = scenes.map(({ title }, i) => (isSecret && i > now ? "?" : strings.of(title)));
+  const question = useReplayState(() => player.openQuestion());
+  const firstHidden = scenes.findIndex(({ index }) => index === question);
+  const titles = scenes.map(({ title }, i) => (firstHidden >= 0 && i >= firstHidden ? "?" : strings.of(title)));
   return (
     <div className={css["marks"]}>
       {scenes.map(({ index, edge }, i) => (
