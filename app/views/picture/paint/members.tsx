@@ -1,5 +1,5 @@
 /** The members: each heads a lane, with its role on its disc and its term beside it. */
-import type { ComponentProps, KeyboardEvent, MouseEvent } from "react";
+import { type ComponentProps, type KeyboardEvent, type MouseEvent, useState } from "react";
 import { isMenuKey } from "../../../shared/ui/menu-key.ts";
 import { useLongPress } from "../../../shared/ui/use-long-press.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
@@ -9,7 +9,8 @@ import { cssOf } from "../marks/marks.ts";
 import css from "./members.module.css";
 import { type Flourish, useFlourish } from "./motion.ts";
 import { Marks } from "./paint.tsx";
-import { boxStyle, termStyle } from "./style.ts";
+import { hintBox } from "../scene/hint.ts";
+import { boxStyle, rem, termStyle } from "./style.ts";
 
 const RIPPLE: Flourish = {
   keyframes: [
@@ -46,11 +47,18 @@ interface MemberProps extends PictureProps {
   readonly member: MemberFace;
 }
 
-function Disc({ controls, memberAction = controls?.memberAction, member: { id, disc } }: MemberProps) {
+function Disc({ scene, controls, memberAction = controls?.memberAction, member: { id, disc } }: MemberProps) {
   const { box, marks, look, label } = disc;
   const ripple = useFlourish<HTMLElement>(look, RIPPLE);
   const longPress = useLongPress((element) => controls?.open(id, openingOf({ currentTarget: element, detail: 1 })));
   const action = memberAction?.(id);
+  // Finding a place takes a search, which is spared for the discs that the user has never pointed at.
+  const [wasPointed, setWasPointed] = useState(false);
+  const hint = wasPointed && action && hintBox(scene, box, action.label);
+  const point = (): void => {
+    setWasPointed(true);
+    controls?.onPoint(id);
+  };
   const open = (event: MouseEvent | KeyboardEvent): void => {
     event.preventDefault();
     event.stopPropagation();
@@ -60,7 +68,10 @@ function Disc({ controls, memberAction = controls?.memberAction, member: { id, d
     <button
       type="button"
       className={css["disc"]}
-      style={boxStyle(box)}
+      style={{
+        ...boxStyle(box),
+        ...(hint && { "--hint-left": rem(hint.x - box.x), "--hint-top": rem(hint.y - box.y) }),
+      }}
       data-member={id}
       data-look={look}
       data-hint={action?.label}
@@ -73,9 +84,9 @@ function Disc({ controls, memberAction = controls?.memberAction, member: { id, d
       onClick={() => longPress.hasFired() || action?.run()}
       onContextMenu={controls && open}
       onKeyDown={(event) => controls && isMenuKey(event) && open(event)}
-      onPointerEnter={() => controls?.onPoint(id)}
+      onPointerEnter={point}
       onPointerLeave={() => controls?.onPoint(null)}
-      onFocus={() => controls?.onPoint(id)}
+      onFocus={point}
       onBlur={() => controls?.onPoint(null)}
     >
       <i ref={ripple} className={css["ripple"]} style={{ borderColor: cssOf(disc.ripple) }} />
