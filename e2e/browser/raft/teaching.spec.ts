@@ -43,6 +43,9 @@ for (const members of [3, 5]) {
     await expect(page.getByText(`Staged: ${leader} appends “x=1”`)).toBeVisible();
     // A retry would wait until the next announcement has replaced it.
     expect(await announced.textContent()).not.toContain("is committed");
+    const noticeTop = (await page.getByText("Staged:").boundingBox())!.y;
+    const pictureBottom = () => page.locator("[data-picture]").evaluate((one) => one.getBoundingClientRect().bottom);
+    await expect.poll(pictureBottom).toBeLessThanOrEqual(noticeTop);
     await expect(button(page, "Play")).toBeVisible(PLAYED);
     await expect(page.locator("[data-entry]", { hasText: "x=1" })).toHaveCount(1);
     await expect(written(page, leader)).toHaveCount(1);

@@ -45,7 +45,7 @@ export default function NoticeList({ shown }: Props) {
 function StagedNotice({ staged }: { readonly staged: StagedMoment }) {
   const { runId } = usePlayer();
   return (
-    <Notice wide onClose={() => patchRunState(runId, { staged: undefined })}>
+    <Notice onClose={() => patchRunState(runId, { staged: undefined })}>
       {localize(staged.text, useLanguage().lang)}
     </Notice>
   );

@@ -7,16 +7,14 @@ import css from "./panels.module.css";
 
 interface NoticeProps {
   readonly danger?: boolean;
-  /** A second line would cover the last member's log. */
-  readonly wide?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Notice({ danger = false, wide = false, onClose, children }: NoticeProps) {
+export function Notice({ danger = false, onClose, children }: NoticeProps) {
   const messages = useMessages(NOTICE_MESSAGES);
   return (
-    <div className={css["notice"]} data-danger={danger ? "" : undefined} data-wide={wide ? "" : undefined}>
+    <div className={css["notice"]} data-danger={danger ? "" : undefined}>
       <div>{children}</div>
       <Button look="quiet" square aria-label={messages.dismiss} onClick={onClose}>
         <Icon name="close" size={12} />

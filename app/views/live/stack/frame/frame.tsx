@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { rem } from "../../../picture/paint/style.ts";
 import { useRoom } from "../../../picture/paint/use-room.ts";
+import { StagedRow } from "../../panels/notices.tsx";
 import { Bar, type BarParts } from "./bar.tsx";
 import type { Aside, FrameProps } from "./headline-row.tsx";
 import { inPixels, measuresFor } from "./measures.ts";
@@ -22,6 +23,7 @@ export function LiveFrame({ aside = null, children, ...parts }: Props) {
       {room.width > 0 && (
         <>
           {children({ measures, width: room.width - 2 * measures.margin, aside, canAct: parts.canAct ?? true })}
+          <StagedRow />
           <Bar {...parts} measures={measures} width={room.width} />
         </>
       )}
