@@ -12,9 +12,17 @@ test("a draft follows its module, an edited driver stays, and a file and a link 
   test.slow();
   const driver = page.getByLabel("Driver. F9");
   const guesses = page.getByRole("list", { name: /guesses/ });
+  await page.setViewportSize({ width: 1280, height: 1080 });
   await openEditor(page, "redis-buggy", MODULE);
   await expect(guesses).toContainText("acquireLock", SEARCH);
   await expect(driver.getByText("subject.acquireLock")).toBeInViewport();
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await expect(driver).toBeHidden();
+  const linesShown = await editor(page).evaluate(
+    (code) => code.closest(".cm-scroller")!.clientHeight / Number.parseFloat(getComputedStyle(code).lineHeight),
+  );
+  expect(linesShown).toBeGreaterThanOrEqual(14);
+  await page.setViewportSize({ width: 1280, height: 1080 });
   await editor(page).press("ControlOrMeta+Home");
   await page.keyboard.press("Shift+End");
   await page.keyboard.insertText('const cache = require("./redis");');
@@ -33,7 +41,7 @@ test("a draft follows its module, an edited driver stays, and a file and a link 
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await press(page, /^Module/);
   await editor(page).press("Enter");
-  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.setViewportSize({ width: 1280, height: 1080 });
   await page.reload();
   await expect(status(page)).toContainText("Driver line 1: SyntaxError", SEARCH);
 

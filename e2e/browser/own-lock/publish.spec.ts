@@ -77,6 +77,8 @@ test(
   async ({ page, hosts, installed: { folder, lockstep } }) => {
     test.slow();
     const pause = new RegExp(`pauses for .* at line ${moduleLine("cache.del")}\\.`);
+    // A lower window shows one file at a time.
+    await page.setViewportSize({ width: 1_280, height: 1_080 });
     await openEditor(page, "redis-buggy", MODULE);
     await driverEditor(page).press("ControlOrMeta+Home", SEARCH);
     await page.keyboard.insertText(`${DRIVER_EDIT}\n`);

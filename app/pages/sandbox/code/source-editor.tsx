@@ -23,8 +23,8 @@ interface Props {
 
 type Breakpoints = Readonly<Record<keyof Files, readonly number[]>>;
 
-/** A smaller window shows one file at a time. */
-const ROOM_FOR_BOTH = "(width >= 56rem) and (height >= 42rem)";
+/** A smaller window shows one file at a time, because two would have only a few lines each. */
+const ROOM_FOR_BOTH = "(width >= 56rem) and (height >= 64rem)";
 
 /** Where a driver starts to use its module. A short editor would otherwise only repeat the guesses. */
 const callsIn = (driver: string): number => Math.max(0, driver.search(/^.*\bsubject[.(]/m));
@@ -78,7 +78,11 @@ export function SourceEditor({ program, clients, notes, steppedLine, onBreakpoin
   return (
     <>
       <DriverBar {...{ program, noted }} shown={showsBoth ? "both" : shown} onShow={setShown} />
-      <div className={css["files"]} data-both={showsBoth ? "" : undefined}>
+      <div
+        className={css["files"]}
+        data-both={showsBoth ? "" : undefined}
+        data-has-driver={driver === undefined ? undefined : ""}
+      >
         {showsBoth && <FileName file="module" noted={noted} />}
         <Editor
           {...propsOf("module")}
