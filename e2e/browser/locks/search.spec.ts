@@ -275,3 +275,16 @@ test(
     await expect(page.getByRole("combobox", { name: "Check fencing tokens" })).toHaveValue("off");
   },
 );
+
+test("a known bug's words stay inside its cell", async ({ page }) => {
+  test.slow();
+  await openSearch(page);
+  await finished(page);
+  const known = cells(page, "known-bug");
+  await expect(known.first()).toContainText("beyond the search");
+  for (const width of [1_280, 1_100, 900, 800]) {
+    await page.setViewportSize({ width, height: 800 });
+    const overflows = () => known.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
+    await expect.poll(overflows, `at ${width} px`).toBe(0);
+  }
+});
