@@ -172,11 +172,23 @@ function resize(frame: HTMLIFrameElement, width: number, height: number, scale =
   });
 }
 
-/** Gives the iframe the slide's remaining height and the screen's full width, even in a 4:3 deck. */
+/** How far the deck's arrows reach into the screen from its nearer side. Disabled arrows count, so that nothing moves. */
+function roomOfArrows(deck: Deck, width: number): number {
+  const controls = deck.getRevealElement()?.querySelector<HTMLElement>(":scope > .controls");
+  if (!controls?.offsetParent) return 0;
+  const reaches = Array.from(controls.querySelectorAll<HTMLElement>(".navigate-left, .navigate-right"), (arrow) => {
+    const left = controls.offsetLeft + arrow.offsetLeft;
+    return Math.min(left + arrow.offsetWidth, width - left);
+  });
+  return Math.max(0, ...reaches);
+}
+
+/** Gives the iframe the slide's remaining height and the screen's width between the arrows, even in a 4:3 deck. */
 function fitSlide(deck: Deck, frame: HTMLIFrameElement): void {
   const { height, presentationWidth } = deck.getComputedSlideSize();
   const before = frame.style.cssText;
-  resize(frame, presentationWidth / deck.getScale(), height - frame.offsetTop);
+  const arrows = roomOfArrows(deck, deck.getRevealElement()?.offsetWidth ?? 0);
+  resize(frame, (presentationWidth - 2 * arrows) / deck.getScale(), height - frame.offsetTop);
   // A layout may send the events that lead here.
   if (frame.style.cssText !== before) deck.layout();
 }

@@ -135,3 +135,15 @@ test("?print-pdf has only the last scene if fragments get no pages", async ({ pa
   await expect(mainOf(page.locator(".pdf-page [data-lockstep]"))).toHaveAttribute("data-stands", "3");
   await expect(page.locator(".pdf-page")).toHaveCount(3);
 });
+
+test("the deck's arrows do not cover the scene counter", async ({ page, hosts }) => {
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${deckOf(hosts, OWN)}#/1/0/0`);
+  const slide = page.locator("[data-lockstep]");
+  await expect(mainOf(slide)).toHaveAttribute("data-stands", "1");
+  const frame = (await slide.locator("iframe").boundingBox())!;
+  const arrow = (await page.locator(".navigate-left").boundingBox())!;
+  expect(frame.x + frame.width).toBeLessThanOrEqual(arrow.x + 1);
+  expect(frame.width).toBeGreaterThan(1_000);
+});
