@@ -3,13 +3,13 @@ import { messageOf } from "../../playback/engine/engine.ts";
 import { goTo, type OwnPage } from "../handoff/source.ts";
 import type { Editor } from "./editor.ts";
 import { EDITOR_MESSAGES } from "./messages.ts";
-import { describeRefused } from "./refused.tsx";
+import { describeProblems } from "./problems.tsx";
 
 /** Opens the draft on another page. Back returns to the editor. */
 export function leaveFor(page: OwnPage, editor: Editor): void {
   const messages = EDITOR_MESSAGES[currentLang()];
-  const refused = describeRefused(editor.state.draft, messages);
-  if (refused !== null && !confirm(`${refused}\n\n${messages.continueAnyway}`)) return;
+  const problems = describeProblems(editor.state.draft, messages);
+  if (problems !== null && !confirm(`${problems}\n\n${messages.continueAnyway}`)) return;
   editor
     .publish()
     .then((run) => goTo(page, run))

@@ -51,6 +51,10 @@ const EN = {
   ofCaption: (n: number, field: string) => `${field} of caption ${n}`,
   refused: (fields: readonly string[]) =>
     `These fields were refused: ${fields.join(", ")}. Readers get the earlier value, or a text that is cut at its limit.`,
+  emptyCaptions: (numbers: readonly number[]) =>
+    numbers.length === 1
+      ? `Caption ${numbers[0]} has no heading and no text, so readers see that scene without words.`
+      : `Captions ${numbers.join(", ")} have no heading and no text, so readers see those scenes without words.`,
   continueAnyway: "Continue anyway?",
   suggested: "Suggested",
   addSuggested: (heading: string, time: string) => `Add “${heading}” at ${time}`,
@@ -126,6 +130,7 @@ const ZH: EditorStrings = {
   labelOf: (part) => (part === "file" ? "共享资源的标签" : `${part} 的标签`),
   ofCaption: (n, field) => `字幕 ${n} 的${field}`,
   refused: (fields) => `以下内容未被接受：${fields.join("、")}。读者看到的是之前的值，或截到上限的文字。`,
+  emptyCaptions: (numbers) => `字幕 ${numbers.join("、")} 既没有小标题也没有正文，读者在那里看不到任何文字。`,
   continueAnyway: "仍要继续吗？",
   suggested: "建议",
   addSuggested: (heading, time) => `在 ${time} 添加“${heading}”`,

@@ -19,7 +19,7 @@ import { useEditorStrings } from "./messages.ts";
 import { Names } from "./names.tsx";
 import css from "./page.module.css";
 import { Preview } from "./preview.tsx";
-import { Refused } from "./refused.tsx";
+import { Problems } from "./problems.tsx";
 import { SharePanel } from "./share-panel.tsx";
 import { EditorTimeline } from "./timeline.tsx";
 
@@ -67,7 +67,7 @@ export function EditorPage({ masking, ...drafts }: Props) {
         {dialog && (
           <ShareDialog
             what={dialog}
-            warning={<Refused />}
+            warning={<Problems />}
             onOpenFile={(file) => void openFile(file)}
             onClose={() => setDialog(null)}
           />

@@ -16,7 +16,7 @@ import { siteUrl } from "../../shared/url/site.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { leaveFor } from "./leave.ts";
 import { useEditorStrings } from "./messages.ts";
-import { Refused } from "./refused.tsx";
+import { Problems } from "./problems.tsx";
 import css from "./share-panel.module.css";
 
 interface Props {
@@ -31,7 +31,7 @@ export function SharePanel({ masking, onEmbed }: Props) {
     <section className={css["share"]} aria-label={messages.share}>
       <h2>{messages.share}</h2>
       <MaskChoice {...masking} />
-      <Refused />
+      <Problems />
       {masking.isOn && masking.found instanceof Error ? null : <Ways onEmbed={onEmbed} />}
     </section>
   );

@@ -1,4 +1,4 @@
-/** Tells the author, wherever the story is published, which fields it does not have as they were typed. */
+/** Tells the author, wherever the story is published, which fields were refused and which captions are empty. */
 import { shorten } from "../../shared/shorten.ts";
 import type { Draft } from "./draft.ts";
 import { useEditorState } from "./editor.ts";
@@ -7,7 +7,7 @@ import { type EditorStrings, useEditorStrings } from "./messages.ts";
 const QUOTED_MAX = 24;
 
 /** Null if every field has been accepted. */
-export function describeRefused({ typed = {}, labels, captions }: Draft, messages: EditorStrings): string | null {
+function describeRefused({ typed = {}, labels, captions }: Draft, messages: EditorStrings): string | null {
   const names: Record<string, string> = messages.fields;
   const quoted = (name: string, text: string): string => `${name} “${shorten(text, QUOTED_MAX)}”`;
   const fields = [
@@ -24,8 +24,15 @@ export function describeRefused({ typed = {}, labels, captions }: Draft, message
   return fields.length === 0 ? null : messages.refused(fields);
 }
 
-export function Refused() {
-  const text = describeRefused(
+/** Null if the story can be published without a remark. */
+export function describeProblems(draft: Draft, messages: EditorStrings): string | null {
+  const empty = draft.captions.flatMap(({ heading, text = "" }, i) => ((heading + text).trim() === "" ? i + 1 : []));
+  const problems = [describeRefused(draft, messages), empty.length > 0 && messages.emptyCaptions(empty)];
+  return problems.filter(Boolean).join(" ") || null;
+}
+
+export function Problems() {
+  const text = describeProblems(
     useEditorState((state) => state.draft),
     useEditorStrings(),
   );
