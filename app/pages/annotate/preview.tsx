@@ -37,7 +37,8 @@ export function Preview() {
           <FittedStage />
         </div>
         <p className={css["caption"]} data-passed={isPassed ? "" : undefined}>
-          <b>{scene && strings.of(scene.title)}</b> {scene && strings.of(scene.text)}
+          <b>{scene?.edge ? strings.edges[scene.edge] : scene && strings.of(scene.title)}</b>{" "}
+          {scene && strings.of(scene.text)}
         </p>
         {code && <code.StoryCode />}
       </div>
