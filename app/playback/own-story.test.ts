@@ -52,12 +52,20 @@ describe("a story's labels", () => {
     ['{ "n1": "a\\u202Eb" }', "n1", "printable text"],
     ['{ "n1": 1 }', "n1", "string"],
     ['{ "n9": "Oslo" }', "n9", "n1 | n2 | n3 | A | B | C | file"],
-    ['{ "__proto__": "Oslo" }', "__proto__", "n1 | n2 | … | A | B | … | file"],
+    ['{ "__proto__": "Oslo" }', "__proto__", "n1 | n2 | … | s1 | A | B | … | file"],
   ])("%s are refused", async (labels, part, expected) => {
     expect(await openFile(labels)).toEqual({
       ok: false,
       problem: { why: "not-valid", path: `story.labels.${part}`, expected },
     });
+  });
+
+  it.each([{ s1: "watchdog" }, { n1: "S1", n2: "S2" }])("can be %j in a run with a sentinel", async (labels) => {
+    const { bundle } = await open({ spec: storyNamed("redis-lock")!.spec, story: { show: "stack", labels } });
+    const run = { ...(await wholeRecording(bundle!, computeInPage)), story: bundle!.own!.story };
+    const link = await encodeLink(run);
+    const opened = link.ok && (await openOwnStory(link.value, computeInPage));
+    expect(opened).toMatchObject({ value: { story: { script: { staging: { labels } } } } });
   });
 
   it("are those of the typed logs by default, apart from any that a file could not have", async () => {

@@ -3,6 +3,7 @@ import { processName } from "../trace/names.ts";
 import { hasFile } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import type { PartLabels } from "./story.ts";
+import { monitorsIn } from "./views-replay.ts";
 
 /** In UTF-16 code units. The members of typed logs have the same limit. */
 export const PART_LABEL_MAX = 12;
@@ -10,16 +11,25 @@ export const PART_LABEL_MAX = 12;
 /** Control characters, line breaks, halves of a surrogate pair, and marks that reverse the text around them. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/u;
 
+/** Stored stories may call a server "S1", as the Raft paper does, so a sentinel's short name is not reserved. */
+const UNRESERVED = /^s\d$/;
+
 export type LabelProblem =
   | { readonly is: "too-long" | "unprintable" }
   /** The label is the other part's label, or its short name. */
   | { readonly is: "repeated" | "short-name"; readonly other: string };
 
-/** The parts that can have a label: servers and clients by their displayed names, and the resource as `file`. */
+/** The parts that can have a label: servers, sentinels and clients by their displayed names, and the resource as `file`. */
 export function labelledParts(replay: Replay): string[] {
-  const { servers, programs, account, lab, store } = replay;
+  const { servers, programs, account, lab, store, views } = replay;
   const callers = lab === undefined && store === undefined ? account.requests.map(({ client }) => client) : [];
-  const ids = new Set([...servers, ...programs].map(({ id }) => id).concat(callers.toSorted()));
+  const idOf = ({ id }: { readonly id: string }): string => id;
+  const ids = new Set([
+    ...servers.map(idOf),
+    ...(views ? monitorsIn(views) : []),
+    ...programs.map(idOf),
+    ...callers.toSorted(),
+  ]);
   return [...Array.from(ids, processName), ...(lab !== undefined && hasFile(replay) ? ["file"] : [])];
 }
 
@@ -37,7 +47,7 @@ export function labelProblem(
   if (UNPRINTABLE.test(label)) return { is: "unprintable" };
   const text = folded(label);
   if (text === "") return null;
-  const namesake = parts.find((name) => name !== part && folded(name) === text);
+  const namesake = parts.find((name) => name !== part && !UNRESERVED.test(name) && folded(name) === text);
   if (namesake !== undefined) return { is: "short-name", other: namesake };
   const other = Object.keys(labels).find((name) => name !== part && folded(labels[name] ?? "") === text);
   return other === undefined ? null : { is: "repeated", other };

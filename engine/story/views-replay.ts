@@ -29,6 +29,12 @@ function legsIn(parts: Delta["parts"]): readonly Leg[] {
   return (id && parts?.[id]?.tables?.legs?.changed) ?? [];
 }
 
+/** The processes that watch the servers, such as Redis's sentinel. The picture gives each a lane. */
+export function monitorsIn({ deltas }: ViewsReplay): ProcessId[] {
+  const ids = deltas.flatMap(({ parts }) => parts?.redis?.tables?.monitors?.changed.map(({ id }) => id) ?? []);
+  return [...new Set(ids)];
+}
+
 function outlookIn({ deltas }: ViewsReplay): Outlook {
   const legs = new Map<number, Leg>();
   const alarms: Micros[] = [];

@@ -1,4 +1,4 @@
-/** The author's labels for the servers, the clients and the resource. */
+/** The author's labels for the servers, the sentinel, the clients and the resource. */
 import { useRef, useState } from "react";
 import { type LabelProblem, labelledParts, labelProblem, PART_LABEL_MAX } from "../../../engine/api/annotate.ts";
 import { defineMessages } from "../../i18n/messages.ts";
@@ -15,6 +15,7 @@ const MESSAGES = defineMessages({
     help: `A label stands beside the short name, and has up to ${PART_LABEL_MAX} characters.`,
     resource: "Resource",
     server: (name: string) => `Server ${name}`,
+    sentinel: (name: string) => `Sentinel ${name}`,
     client: (name: string) => `Client ${name}`,
     tooLong: (length: number) => `Use at most ${PART_LABEL_MAX} characters. This has ${length}.`,
     unprintable: "Remove the control characters.",
@@ -26,6 +27,7 @@ const MESSAGES = defineMessages({
     help: `标签显示在短名称旁边，最多 ${PART_LABEL_MAX} 个字符。`,
     resource: "共享资源",
     server: (name: string) => `服务器 ${name}`,
+    sentinel: (name: string) => `哨兵 ${name}`,
     client: (name: string) => `客户端 ${name}`,
     tooLong: (length: number) => `最多 ${PART_LABEL_MAX} 个字符，现在有 ${length} 个。`,
     unprintable: "请删除控制字符。",
@@ -46,6 +48,7 @@ export function Names() {
 
   const titleOf = (part: string): string => {
     if (part === "file") return messages.resource;
+    if (/^s\d$/.test(part)) return messages.sentinel(part);
     return replay.servers.some(({ id }) => id === part) ? messages.server(part) : messages.client(part);
   };
   const textOf = (part: string): string => typed?.[part] ?? labels[part] ?? "";

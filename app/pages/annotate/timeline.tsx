@@ -10,6 +10,7 @@ import { LaneRows } from "../../views/stage/timeline/lane-rows.tsx";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { formatInstant } from "../../views/stage/words/strings.ts";
 import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
+import { labelRoom, withResourceLabel } from "../../views/story/timeline/resource-label.ts";
 import playheadCss from "../../views/story/timeline/playhead.module.css";
 import { isFull } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
@@ -29,17 +30,18 @@ export function EditorTimeline() {
   const draft = useEditorState((state) => state.draft);
   const editor = useEditor();
   const timeText = useTimeText();
-  const { poster } = useReplayPlayback().story.script;
+  const { poster, staging } = useReplayPlayback().story.script;
+  const labels = staging?.labels;
   const [measure, size] = useSize();
   const replay = useReplayState((state) => state.replay);
   const { from, to } = useReplayState(({ chapter }) => chapter);
-  const lanes = useMemo(() => replayLanes(replay, strings.lang), [replay, strings]);
+  const lanes = useMemo(() => withResourceLabel(replayLanes(replay, strings.lang), labels), [replay, strings, labels]);
   const axis = linearAxis({ from, to }, 0, 100);
   const width = size?.width || 1;
   return (
     <section className={css["timeline"]} aria-label={strings.time}>
       <Toolbar />
-      <div ref={measure} className={css["chart"]}>
+      <div ref={measure} className={css["chart"]} style={labelRoom(lanes, labels)}>
         <Marks axis={axis} width={width} />
         <div className={css["lanes"]}>
           <LaneRows lanes={lanes} axis={axis} />

@@ -1,5 +1,12 @@
 /** Lists the events that the next key press will play, for the speaker's window. */
-import { layOut, playbackTimeAt, type Replay, segmentAt, timeScaleOf } from "../../../engine/api/replay.ts";
+import {
+  layOut,
+  type PartLabels,
+  playbackTimeAt,
+  type Replay,
+  segmentAt,
+  timeScaleOf,
+} from "../../../engine/api/replay.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import type { PresentationPlayback } from "../../playback/replay/controls.ts";
 import { legTo } from "../../playback/replay/stops.ts";
@@ -10,6 +17,7 @@ import { LANE_MESSAGES } from "../../views/stage/timeline/messages.ts";
 import type { StoryStrings } from "../../views/stage/words/strings.ts";
 import { openBandsEnd } from "../../views/story/timeline/program-lanes.ts";
 import { replayLanes } from "../../views/story/timeline/replay-lanes.ts";
+import { withResourceLabel } from "../../views/story/timeline/resource-label.ts";
 import { TALK_MESSAGES } from "./messages.ts";
 
 export type Preview = Awaited<ReturnType<typeof previewOf>>;
@@ -18,9 +26,13 @@ export type Preview = Awaited<ReturnType<typeof previewOf>>;
 const CUE_GAP_MIN = 0.22;
 
 /** A timeline has one lane for all servers, but a cue must name the server that it is about. */
-function namedBands(replay: Replay, lang: Lang): Pick<TimelineLane, "name" | "bands">[] {
+function namedBands(
+  replay: Replay,
+  lang: Lang,
+  labels: PartLabels | undefined,
+): Pick<TimelineLane, "name" | "bands">[] {
   const source = { account: replay.account, end: openBandsEnd(replay), messages: LANE_MESSAGES[lang] };
-  return replayLanes(replay, lang).flatMap((lane): Pick<TimelineLane, "name" | "bands">[] =>
+  return withResourceLabel(replayLanes(replay, lang), labels).flatMap((lane): Pick<TimelineLane, "name" | "bands">[] =>
     lane.of === "cluster"
       ? replay.account.servers.map((name) => ({ name, bands: processBands(source, name) }))
       : [lane],
@@ -43,7 +55,7 @@ export async function previewOf(presentation: PresentationPlayback, place: numbe
   const chapter = layOut(script, stop.index, replay);
   const timeScale = timeScaleOf(chapter, script.speed);
   const { from, to } = legTo(stop, { chapter, timeScale });
-  const events = namedBands(replay, strings.lang)
+  const events = namedBands(replay, strings.lang, script.staging?.labels)
     .flatMap(({ name, bands }) => bands.flatMap((band) => eventsOf(name, band, strings)))
     .map((one) => ({ ...one, after: playbackTimeAt(timeScale, one.at) - from }))
     .filter(({ at, after }) => at >= chapter.from && at <= chapter.to && after >= 0 && after <= to - from)

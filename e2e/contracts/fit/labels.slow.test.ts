@@ -6,8 +6,11 @@ import { bundleOfRun } from "../../../app/playback/own-story.ts";
 import { ReplayPlayer } from "../../../app/playback/replay/replay-player.ts";
 import { computeInPage } from "../../../app/playback/testing.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
+import { centreOf } from "../../../app/views/picture/marks/geometry.ts";
+import { obstacleAt } from "../../../app/views/picture/scene/clearing.ts";
 import type { TextMark } from "../../../app/views/picture/marks/marks.ts";
 import { replayedScene } from "../../../app/views/picture/by-system.ts";
+import { highlightBox } from "../../../app/views/picture/replayed-scene.ts";
 import { labelledParts } from "../../../engine/api/annotate.ts";
 import { SECOND } from "../../../engine/index.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
@@ -19,10 +22,11 @@ import { RULERS } from "./fonts.ts";
 
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 
-/** A phone, an embed of 688 px, and a slide at 1080p. */
+/** A phone, an embed of 688 px, an image, and a slide at 1080p. */
 const ROOMS = [
   { width: 336, height: 560 },
   { width: 646, height: 380 },
+  { width: 1_040, height: 546 },
   { width: 1_400, height: 620 },
 ];
 const MOMENTS = 6;
@@ -41,6 +45,7 @@ describe.each([
   ["fencing-token", "clients"],
   ["setnx-lock", "stack"],
   ["redis-lock", "clients"],
+  ["redis-lock", "stack"],
   ["zookeeper-lock", "stack"],
   ["lease-and-leader", "stack"],
   ["minority", "stack"],
@@ -72,12 +77,20 @@ describe.each([
           found.add(`${defect} at ${room.width} px`);
         const texts = marks.flatMap((mark) => (mark.is === "text" ? (mark.whole ?? textOf(mark)) : [])).join();
         const { raft, clients } = picture.scene.faces;
+        const pill = highlightBox(picture.scene, "file");
+        for (const { client, stamp } of clients?.cards ?? [])
+          if (
+            pill &&
+            stamp.marks.some((mark) => mark.is === "plate" && obstacleAt(centreOf(mark.box), mark.box, [pill]))
+          )
+            found.add(`${client.name}'s tag overlaps the resource's pill at ${room.width} px`);
         const drawn = [
           ...raft.members.map((member) => member.id),
           ...(clients?.cards ?? []).map(({ client }) => client.name),
         ];
-        for (const part of drawn.filter((name) => name in labels))
-          if (!texts.includes(labels[part]!.at(-1)!)) found.add(`${part} has no label at ${room.width} px`);
+        for (const part of drawn)
+          if (!texts.includes(labels[part]?.at(-1) ?? "no label"))
+            found.add(`${part} has no label at ${room.width} px`);
       }
     }
     expect([...found]).toEqual([]);

@@ -9,6 +9,7 @@ import { text, widthOf } from "./text.ts";
 const DASHES = { dashed: "4 3", dotted: "2 4" };
 /** In pixels. The outline of a smaller box would cover its fill. */
 const OUTLINED_MIN = 3;
+export const LANE_NAME_SIZE = 14;
 
 export function drawLanes(
   style: DrawStyle,
@@ -18,7 +19,12 @@ export function drawLanes(
 ): Shapes {
   const pitch = Math.min(64, box.height / lanes.length);
   const top = box.y + (box.height - pitch * lanes.length) / 2;
-  const type = { size: Math.min(14, pitch * 0.8), fill: style.ink, bold: true, room: axis.xOf(axis.from) - box.x - 5 };
+  const type = {
+    size: Math.min(LANE_NAME_SIZE, pitch * 0.8),
+    fill: style.ink,
+    bold: true,
+    room: axis.xOf(axis.from) - box.x - 5,
+  };
   return lanes.map(({ name, bands }, i) => {
     const y = top + (i + 0.5) * pitch;
     return [pitch >= 8 && text(name, box.x, y, type), drawLane(style, bands, axis, y, pitch * 0.76)];

@@ -1,4 +1,5 @@
 /** Shares the row above the cards among the heading, a live run's menu of locks, and what the lock protects. */
+import { clientName } from "../../../../engine/index.ts";
 import type { PartLabels } from "../../../../engine/api/replay.ts";
 import type { Hop } from "../model/hops.ts";
 import type { Box } from "../marks/geometry.ts";
@@ -28,6 +29,8 @@ interface Options {
 
 const NAME: Type = { ...REMARK, weight: 700 };
 const CHIP = { padding: 10, gap: 5 };
+/** An author's labels stand as tags on the cards' upper edges, and leave the chip this much of the row. */
+const ABOVE_TAGS = { y: 0, height: 20 };
 /** The lock's name may be cut short to this width. */
 const LOCK_WIDTH_MIN = 76;
 
@@ -53,12 +56,14 @@ export function clientsHead(moment: Moment, options: Options, showsFencing: bool
   const name = ruler.fit(names, NAME, room - statePiece.width);
   // A label has no shorter wording. It is cut in the middle, so the value at its end stays.
   const cut = label ? { room: room - statePiece.width, isKey: true } : {};
+  const hasTags = view.lab?.clients.some(({ id }) => options.labels?.[clientName(id)]);
+  const line = hasTags ? ABOVE_TAGS : rest;
   const piece = badge(row(CHIP.gap, words(ruler, name, NAME, "ink", cut), statePiece), {
-    height: rest.height,
+    height: line.height,
     padding: [CHIP.padding, CHIP.padding + arrow],
     fill: isDamaged ? "danger-wash" : blend("keeping-wash", "80%", "paper"),
   });
-  const y = rest.y + rest.height / 2;
+  const y = line.y + line.height / 2;
   const chip = { ...figure(piece, { x: rest.x + rest.width, y }, "end"), name, state, isDamaged };
 
   // The shorter wordings continue the name of the lock, which only a live run has. A write needs the remark's place.

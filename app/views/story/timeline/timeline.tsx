@@ -1,4 +1,5 @@
 /** A story's full timeline: the chapter's lanes, its changes of speed and the playhead. */
+import { useMemo } from "react";
 import { type Micros, MS, SECOND } from "../../../../engine/index.ts";
 import { type TimeScale, type TimeSpan } from "../../../../engine/api/replay.ts";
 import { isAsking } from "../../../playback/replay/state.ts";
@@ -7,6 +8,8 @@ import { playbackAxis } from "../../../shared/draw/lanes.ts";
 import { formatInstant, formatSpan, useStoryStrings } from "../../stage/words/strings.ts";
 import { Lanes } from "./lanes.tsx";
 import { Playhead, Slider } from "./playhead.tsx";
+import { programLanes } from "./program-lanes.ts";
+import { labelRoom } from "./resource-label.ts";
 import { SceneMarks } from "./scene-marks.tsx";
 import css from "./timeline.module.css";
 
@@ -17,8 +20,14 @@ export function Timeline() {
   const timesWith = (digits: number): string[] => scenes.map(({ from }) => formatInstant(strings, from, digits));
   // Scenes may be milliseconds apart, and their times must still differ.
   const digits = [1, 2].find((few) => new Set(timesWith(few)).size === scenes.length) ?? 3;
+  const labels = useReplayPlayback().story.script.staging?.labels;
+  const replay = useReplayState((state) => state.replay);
+  const room = useMemo(
+    () => labels && labelRoom(programLanes(replay, strings.lang), labels),
+    [replay, strings, labels],
+  );
   return (
-    <div className={css["chart"]}>
+    <div className={css["chart"]} style={room}>
       <Slider steps={400} />
       <SpeedSegments />
       <Lanes />
