@@ -52,7 +52,7 @@ describe("a story's labels", () => {
     ['{ "n1": "a\\u202Eb" }', "n1", "printable text"],
     ['{ "n1": 1 }', "n1", "string"],
     ['{ "n9": "Oslo" }', "n9", "n1 | n2 | n3 | A | B | C | file"],
-    ['{ "__proto__": "Oslo" }', "__proto__", "n1 | n2 | … | s1 | A | B | … | file"],
+    ['{ "__proto__": "Oslo" }', "__proto__", "n1 | n2 | … | s1 | t1 | … | A | B | … | file"],
   ])("%s are refused", async (labels, part, expected) => {
     expect(await openFile(labels)).toEqual({
       ok: false,
@@ -66,6 +66,12 @@ describe("a story's labels", () => {
     const link = await encodeLink(run);
     const opened = link.ok && (await openOwnStory(link.value, computeInPage));
     expect(opened).toMatchObject({ value: { story: { script: { staging: { labels } } } } });
+  });
+
+  it("can name a terminal", async () => {
+    const labels = { t1: "operator" };
+    const { bundle } = await open({ spec: SPECS.etcd, story: { show: "stack", labels } });
+    expect(bundle?.story.script.staging?.labels).toEqual(labels);
   });
 
   it("are those of the typed logs by default, apart from any that a file could not have", async () => {

@@ -3,7 +3,7 @@ import { processName } from "../trace/names.ts";
 import { hasFile } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import type { PartLabels } from "./story.ts";
-import { monitorsIn } from "./views-replay.ts";
+import { monitorsIn, terminalsIn } from "./views-replay.ts";
 
 /** In UTF-16 code units. The members of typed logs have the same limit. */
 export const PART_LABEL_MAX = 12;
@@ -11,15 +11,15 @@ export const PART_LABEL_MAX = 12;
 /** Control characters, line breaks, halves of a surrogate pair, and marks that reverse the text around them. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/u;
 
-/** Stored stories may call a server "S1", as the Raft paper does, so a sentinel's short name is not reserved. */
-const UNRESERVED = /^s\d$/;
+/** Stored stories may call a server "S1", as the Raft paper does, so sentinels and terminals reserve no short name. */
+const UNRESERVED = /^[st]\d$/;
 
 export type LabelProblem =
   | { readonly is: "too-long" | "unprintable" }
   /** The label is the other part's label, or its short name. */
   | { readonly is: "repeated" | "short-name"; readonly other: string };
 
-/** The parts that can have a label: servers, sentinels and clients by their displayed names, and the resource as `file`. */
+/** The parts that can have a label: servers, sentinels, clients and terminals by their short names, and the resource as `file`. */
 export function labelledParts(replay: Replay): string[] {
   const { servers, programs, account, lab, store, views } = replay;
   const callers = lab === undefined && store === undefined ? account.requests.map(({ client }) => client) : [];
@@ -29,6 +29,7 @@ export function labelledParts(replay: Replay): string[] {
     ...(views ? monitorsIn(views) : []),
     ...programs.map(idOf),
     ...callers.toSorted(),
+    ...(views && lab === undefined ? terminalsIn(views) : []),
   ]);
   return [...Array.from(ids, processName), ...(lab !== undefined && hasFile(replay) ? ["file"] : [])];
 }

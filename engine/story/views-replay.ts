@@ -35,6 +35,15 @@ export function monitorsIn({ deltas }: ViewsReplay): ProcessId[] {
   return [...new Set(ids)];
 }
 
+/** The names of the terminals that the picture shows. */
+export function terminalsIn({ deltas }: ViewsReplay): string[] {
+  const names = deltas.flatMap(({ parts }) => [
+    ...(parts?.etcd?.fields.console ? ["t1"] : []),
+    ...(parts?.etcd?.tables?.terminals?.changed.map(({ id }) => id) ?? []),
+  ]);
+  return [...new Set(names)].sort();
+}
+
 function outlookIn({ deltas }: ViewsReplay): Outlook {
   const legs = new Map<number, Leg>();
   const alarms: Micros[] = [];

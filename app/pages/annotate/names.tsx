@@ -16,6 +16,7 @@ const MESSAGES = defineMessages({
     resource: "Resource",
     server: (name: string) => `Server ${name}`,
     sentinel: (name: string) => `Sentinel ${name}`,
+    terminal: (name: string) => `Terminal ${name}`,
     client: (name: string) => `Client ${name}`,
     tooLong: (length: number) => `Use at most ${PART_LABEL_MAX} characters. This has ${length}.`,
     unprintable: "Remove the control characters.",
@@ -28,6 +29,7 @@ const MESSAGES = defineMessages({
     resource: "共享资源",
     server: (name: string) => `服务器 ${name}`,
     sentinel: (name: string) => `哨兵 ${name}`,
+    terminal: (name: string) => `终端 ${name}`,
     client: (name: string) => `客户端 ${name}`,
     tooLong: (length: number) => `最多 ${PART_LABEL_MAX} 个字符，现在有 ${length} 个。`,
     unprintable: "请删除控制字符。",
@@ -49,6 +51,7 @@ export function Names() {
   const titleOf = (part: string): string => {
     if (part === "file") return messages.resource;
     if (/^s\d$/.test(part)) return messages.sentinel(part);
+    if (/^t\d$/.test(part)) return messages.terminal(part);
     return replay.servers.some(({ id }) => id === part) ? messages.server(part) : messages.client(part);
   };
   const textOf = (part: string): string => typed?.[part] ?? labels[part] ?? "";

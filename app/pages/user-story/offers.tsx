@@ -2,10 +2,9 @@
 import { hasAuthorsWords } from "../../../engine/api/annotate.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
-import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
+import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { ApproximateNotice } from "../../views/story/approximate-notice.tsx";
 import { presentStory } from "../handoff/present.ts";
-import css from "./offers.module.css";
 
 const MESSAGES = defineMessages({
   en: {
@@ -22,12 +21,9 @@ const MESSAGES = defineMessages({
 
 export function PresentOffer() {
   const [messages, player] = [useMessages(MESSAGES), useReplayPlayback()];
-  // At the story's start and end, the headline is its title, which the corner above this button must not repeat.
-  const isAtEdge = useReplayState(({ chapter, scene }) => chapter.scenes[scene]?.edge !== undefined);
   return (
     <button
       type="button"
-      className={isAtEdge ? css["atEdge"] : undefined}
       title={messages.slides}
       onClick={() => void presentStory(player).catch((error: unknown) => player.reportError(error))}
     >

@@ -124,6 +124,8 @@ function chipFace({ ruler }: SceneContent, clients: readonly ChipContent[], text
 function terminalFace(scene: SceneContent, content: TerminalContent): TerminalFace {
   const { ruler, isRaftCovered } = scene;
   const { name, fault, box } = content;
+  // A terminal that is alone is called etcdctl, and has the label of t1.
+  const label = scene.labels?.[name === "etcdctl" ? "t1" : name] ?? "";
   const { head, padding } = TERMINAL_FRAME;
   const title = row(
     HEADER_GAP,
@@ -133,6 +135,7 @@ function terminalFace(scene: SceneContent, content: TerminalContent): TerminalFa
       radius: 7.2,
       fill: "ink",
     }),
+    label !== "" && words(ruler, label, { size: 15, weight: 600 }, "ink", { room: box.width / 3, isKey: true }),
     words(ruler, fault, { size: 13, weight: 650 }, "danger-ink"),
   );
   const header = figure(title, { x: box.x + padding + 4, y: box.y + head / 2 });
