@@ -5,8 +5,10 @@ import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { tokenFaces } from "../../../app/views/picture/faces/token.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
+import { centreOf, nearestOn } from "../../../app/views/picture/marks/geometry.ts";
 import type { TextMark } from "../../../app/views/picture/marks/marks.ts";
 import { replayedScene } from "../../../app/views/picture/by-system.ts";
+import { tokenContents } from "../../../app/views/picture/scene/token-content.ts";
 import { present, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { chapterOf, filledTable, lengthOf } from "../../../engine/api/replay.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
@@ -442,6 +444,21 @@ it("a dimmed scene has no trail, and its calls travel under their names", async 
     }
   }
   expect([...names]).toEqual(expect.arrayContaining(["get", "A, B, C", "watch", "watching"]));
+});
+
+it.each(Object.entries(RULERS))("on a phone, the client's OK stands at its own wire, in %s", async (_, ruler) => {
+  const player = playerOf("log-replication");
+  await player.reach(3);
+  const { scene } = pictureOf(player, { width: 366, height: 378 }, languageOf("en"), ruler);
+  const { id, path } = present(
+    tokenContents(scene).find(({ text }) => text === "OK"),
+    "the answer",
+  );
+  const { box } = present(
+    tokenFaces(scene, false).find((token) => token.id === id),
+    "its face",
+  );
+  expect(nearestOn(path, centreOf(box)).away).toBeLessThanOrEqual(box.height);
 });
 
 const isFolded = (player: Explorer["player"]) => "tray" in pictureOf(player).scene.layout;

@@ -1,7 +1,17 @@
 /** The tokens that travel. The first picture has none, so they are added to a scene by whoever shows them. */
 import type { Hop } from "../model/hops.ts";
 import { clearSpot, inside, obstacleAt } from "../scene/clearing.ts";
-import { along, clamp, distance, lengthOf, mix, type Path, type Point } from "../marks/geometry.ts";
+import {
+  along,
+  type Box,
+  clamp,
+  distance,
+  lengthOf,
+  mix,
+  nearestOn,
+  type Path,
+  type Point,
+} from "../marks/geometry.ts";
 import type { Room } from "../scene/layout.ts";
 import { type Figure, HALO, type Paint } from "../marks/marks.ts";
 import { badge, coin, figure, type Piece, row, sign, words } from "../marks/pieces.ts";
@@ -42,7 +52,9 @@ const ENTRIES: ReadonlySet<Hop["kind"]> = new Set(["ask", "forward", "propose", 
 const ENTRY_RADIUS = 0.65;
 
 /** A token that would have to stand further than this from its way leaves out its words. */
-const ASIDE_MAX = { atRest: 64, atEnds: 120 };
+const ASIDE_MAX = { atRest: 64, atEnds: 120, alongPath: 120 };
+/** The parts of its path at which a token that stands still looks for another place. */
+const FURTHER = [0.2, 0.4, 0.6, 0.8, 1];
 /** A token's way is shortened at each end in steps of this many pixels, and by at most this part. */
 const TRIM = { step: 6, most: 0.4 };
 
@@ -62,14 +74,32 @@ export function tokenFaces(scene: Scene, isMoving: boolean): TokenFace[] {
     const point = pointAt(span === null ? 1 : clamp((clock - span.from) / (span.to - span.from), 0, 1));
     const face = { id, kind, span, pointAt, part: ["token", kind] } as const;
     if (isMoving && span !== null) return { ...face, ...figure(piece, point, "middle") };
-    const spot = clearSpot(point, piece, taken, layout);
+    const spot = restingSpot(point, token, piece, taken, layout);
     const resting =
-      spot !== null && distance(spot, point) <= ASIDE_MAX.atRest
+      spot !== null
         ? figure(piece, spot, "middle")
         : figure(bare, clearSpot(point, bare, taken, layout) ?? point, "middle");
     taken.push(resting.box);
     return { ...face, ...resting };
   });
+}
+
+/** A token that has lost touch with its path seems to travel on another, so it first looks further along its own. */
+function restingSpot(
+  point: Point,
+  { path, span }: TokenContent,
+  size: Room,
+  taken: readonly Box[],
+  room: Room,
+): Point | null {
+  const nearest = clearSpot(point, size, taken, room);
+  if (nearest === null || distance(nearest, point) > ASIDE_MAX.atRest) return null;
+  const isOnPath = (spot: Point): boolean => nearestOn(path, spot).away <= size.height;
+  // The place of a stopped token says how far it came.
+  if (span === null || isOnPath(nearest)) return nearest;
+  const others = FURTHER.flatMap((part) => clearSpot(along(path, part * lengthOf(path)), size, taken, room) ?? []);
+  const byDistance = others.filter(isOnPath).toSorted((a, b) => distance(a, point) - distance(b, point));
+  return byDistance.find((spot) => distance(spot, point) <= ASIDE_MAX.alongPath) ?? nearest;
 }
 
 interface Journey extends Pick<TokenFace, "pointAt"> {
