@@ -88,6 +88,21 @@ for (const viewport of [
     },
   );
 
+test("on a phone, the offer of an earlier run covers no button", async ({ page, context }) => {
+  const tab = await context.newPage();
+  await tab.goto("/");
+  await button(tab, "Crash the leader").click();
+  await expect(member(tab, "n1")).toHaveAccessibleName(/crashed/);
+  await tab.close();
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.goto("/");
+  await pickLock(page, "Redlock");
+  await expect(picker(page)).toContainText("Redlock");
+  await expect(button(page, "Continue it")).toBeVisible();
+  await button(page, "Step through it").click();
+  await expect(button(page, /^Restart and step/)).toBeVisible();
+});
+
 test("every dialog returns the focus to the button that opened it", async ({ page }) => {
   await page.goto("/");
   const dialog = page.getByRole("dialog");
