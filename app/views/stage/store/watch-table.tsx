@@ -4,7 +4,7 @@ import { extent, revisionsOn } from "./axis.ts";
 import { SideCard } from "./card.tsx";
 import { Columns } from "./columns.tsx";
 import { GRID_MESSAGES } from "./messages.ts";
-import type { RevisionAxis, StoreActions, StoreModel, WatchRow } from "./model.ts";
+import type { CardModel, RevisionAxis, StoreActions, StoreModel, WatchRow } from "./model.ts";
 import css from "./store.module.css";
 
 interface Props {
@@ -12,7 +12,8 @@ interface Props {
   readonly onCard: StoreActions["onCard"];
 }
 
-export function WatchTable({ model: { axis, watches }, onCard }: Props) {
+export function WatchTable({ model, onCard }: Props) {
+  const { axis, watches } = model;
   const messages = useMessages(GRID_MESSAGES);
   return (
     <table>
@@ -32,7 +33,11 @@ export function WatchTable({ model: { axis, watches }, onCard }: Props) {
                 <Events watch={watch} axis={axis} />
               </div>
             </td>
-            <td className={css["side"]}>{watch.card && <SideCard card={watch.card} onCard={onCard} />}</td>
+            <td className={css["side"]}>
+              {watch.card && (
+                <SideCard card={watch.card} onCard={hasLeaseCard(model, watch.card) ? undefined : onCard} />
+              )}
+            </td>
           </tr>
         ))}
       </tbody>
@@ -74,3 +79,7 @@ function Events({ watch, axis }: { readonly watch: WatchRow; readonly axis: Revi
     );
   });
 }
+
+/** A client needs only one button for its menu, and that of its lease has more in it. */
+const hasLeaseCard = ({ groups }: StoreModel, { client }: CardModel): boolean =>
+  client !== null && groups.some(({ side }) => typeof side !== "string" && side.client === client);

@@ -37,12 +37,8 @@ export function placeTools(needs: ToolNeeds): PlacedTools {
   if (needs.hasRegister) return registerTools(needs);
   const faults = faultsOf(needs);
   const faultsInRow = rowOf(faults, needs);
-  // A plain view has many controls of its own.
-  if (needs.isPlain)
-    return withMenu(
-      faultsInRow.filter((tool) => tool !== "partition"),
-      faults,
-    );
+  // A plain view has many controls of its own, among them a button that pauses each client.
+  if (needs.isPlain) return withMenu(faultsInRow.filter((tool) => tool !== "partition").slice(0, 1), faults);
   if (needs.hasTerminals) return withMenu(faultsInRow, faults);
   if (!needs.isStepping) return withMenu(rowOf([...faults, "stepThrough"], needs), [...faults, "stepThrough", "code"]);
   const tools: Tool[] = [...faults, "stepBack", "stepThrough", "code"];
