@@ -41,7 +41,7 @@ export function terminalsIn({ deltas }: ViewsReplay): string[] {
     ...(parts?.etcd?.fields.console ? ["t1"] : []),
     ...(parts?.etcd?.tables?.terminals?.changed.map(({ id }) => id) ?? []),
   ]);
-  return [...new Set(names)].sort();
+  return [...new Set<string>(names)].toSorted();
 }
 
 function outlookIn({ deltas }: ViewsReplay): Outlook {

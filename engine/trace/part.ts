@@ -29,7 +29,7 @@ export interface PartChange<Shown> {
   readonly fields: { readonly [K in keyof Shown as Shown[K] extends Table ? never : K]?: Shown[K] };
   /** Changes to the part's maps. */
   readonly tables?: {
-    readonly [K in keyof Shown]?: Shown[K] extends ReadonlyMap<unknown, infer Item extends Identified>
+    readonly [K in keyof Shown]?: NonNullable<Shown[K]> extends ReadonlyMap<unknown, infer Item extends Identified>
       ? TableChange<Item>
       : never;
   };

@@ -1,6 +1,6 @@
 import { inLang } from "../../i18n/messages.ts";
 import { shownAnswer } from "../../playback/replay/predictions.ts";
-import { isAnsweredWrongly } from "../../playback/replay/state.ts";
+import { wrongAnswer } from "../../playback/replay/state.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { queryParam } from "../../shared/url/location.ts";
 import { LANG_PARAMETER } from "../../shared/url/site.ts";
@@ -9,13 +9,14 @@ import { Answer } from "../../views/story/prediction.tsx";
 import { TurnControls } from "../../views/story/turn-controls.tsx";
 import css from "./head.module.css";
 import { useKeptNotice } from "./kept-notice.ts";
+import { LESSON_MESSAGES } from "./messages.ts";
 
 /** A prediction's answer, and notices about a wrong action, a departure from the script or a failure. */
 export function Notices() {
   const strings = useStoryStrings();
   const player = useReplayPlayback();
   const missed = useReplayState(({ chapter }) => (chapter.waits ? undefined : chapter.missed[0]));
-  const isWrong = useReplayState(isAnsweredWrongly);
+  const wrong = useReplayState(wrongAnswer);
   const answer = useReplayState(shownAnswer);
   const leftOut = useReplayState(({ replay, at }) => replay.leftOut.findLast((action) => action.at <= at));
   const waits = useReplayState(({ pending }) => pending !== null);
@@ -32,19 +33,12 @@ export function Notices() {
       {LANG_PARAMETER.test(lang) ? null : <p>{strings.noLanguage(lang.slice(0, 20))}</p>}
       {lacks ? <p>{strings.onlyOther}</p> : null}
       {leftOut === undefined ? null : <p>{strings.leftOut(formatInstant(strings, leftOut.at, 2))}</p>}
-      {isWrong ? (
+      {wrong ? (
         <p>
-          {strings.notTheAnswer} <TurnControls />
+          {strings[wrong]} <TurnControls />
         </p>
       ) : null}
-      {missed === undefined ? null : (
-        <p>
-          {strings.offPath}{" "}
-          <button type="button" onClick={() => void player.open(missed)}>
-            {strings.backTo(missed + 1)}
-          </button>
-        </p>
-      )}
+      {missed === undefined ? null : <OffPath missed={missed} />}
       {notice}
       {waits ? <p className={css["late"]}>{strings.starting}</p> : null}
       {failed ? (
@@ -56,5 +50,20 @@ export function Notices() {
         </p>
       ) : null}
     </div>
+  );
+}
+
+/** @param missed the index of the first scene that the reader's run does not reach */
+function OffPath({ missed }: { readonly missed: number }) {
+  const [strings, player] = [useStoryStrings(), useReplayPlayback()];
+  const messages = LESSON_MESSAGES[strings.lang];
+  const isQuestion = useReplayState(() => player.openQuestion() === missed);
+  return (
+    <p>
+      {isQuestion ? messages.questionAhead : strings.offPath}{" "}
+      <button type="button" onClick={() => void (isQuestion ? player.reachQuestion(missed) : player.open(missed))}>
+        {isQuestion ? messages.toQuestion : strings.backTo(missed + 1)}
+      </button>
+    </p>
   );
 }

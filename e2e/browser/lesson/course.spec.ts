@@ -91,7 +91,7 @@ test("the drawer lists every chapter's scenes, and neither it nor a repair moves
   const drawer = await openScenes(page);
   await expect(drawer.getByRole("listitem")).toHaveCount(7);
   await expect(drawer.getByRole("button", { name: "Space-time" })).toBeVisible();
-  await drawer.getByRole("button", { name: "7 The next leader commits it." }).click();
+  await drawer.getByRole("button", { name: "7 Shown after the question" }).click();
   await expect(button(page, "Restart n1")).toBeVisible();
   expect(await boxes()).toEqual(before);
   await page.keyboard.press("Escape");

@@ -27,6 +27,7 @@ test("nothing gives the answer away, and the summary leads back to a missed ques
   await page.getByRole("button", { name: "Back", exact: true }).click();
   await ask(page);
   await choice(page, "C").click();
+  await expect(sceneOf(page)).toContainText("This reply does not count");
   await page.goto("/stories/essentials/");
   await expect(page.getByRole("heading", { level: 2 })).toHaveCount(12);
   await expect(page.getByText("You answered 1 of the 12 questions, and got 0 right.")).toBeVisible();
@@ -37,6 +38,19 @@ test("nothing gives the answer away, and the summary leads back to a missed ques
   await expect(nextButton(page)).toBeFocused();
   await page.goBack();
   await expect(page.getByText("You answered 1 of the 12 questions, and got 1 right.")).toBeVisible();
+});
+
+test("neither a fault nor a double click skips the question", async ({ page }) => {
+  await page.goto("/?story=fair-lock&scene=5");
+  await page.getByRole("button", { name: "Crash the holder" }).click();
+  await page.getByRole("button", { name: "Undo, and go to it" }).click();
+  await expect(choice(page, "Only B")).toBeEnabled();
+  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await expect(nextButton(page)).toHaveText("Next: A question for you");
+  await nextButton(page).dblclick();
+  await choice(page, "Only B").click();
+  await expect(sceneOf(page)).toContainText("✓ Right");
+  await expect(sceneOf(page)).not.toContainText("does not count");
 });
 
 test("a talk asks the room with one click and answers with the next, and an embed does neither", async ({ page }) => {

@@ -1,9 +1,10 @@
 /** Next and Back within every lesson, and the faults that a lock lesson offers. */
 import { expect, it } from "vitest";
 import { backMove, nextMove } from "../../../app/playback/replay/moves.ts";
-import { isAsking, sceneIndex } from "../../../app/playback/replay/state.ts";
+import { isAsking, sceneIndex, wrongAnswer } from "../../../app/playback/replay/state.ts";
 import { ENGLISH } from "../../../app/views/stage/words/strings.ts";
 import { faultOffers } from "../../../app/views/story/controls/fault-offers.ts";
+import { activeLeader } from "../../../engine/api/replay.ts";
 import { present, type ProcessId } from "../../../engine/index.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { Explorer } from "./explore.ts";
@@ -51,6 +52,46 @@ it("a skipped turn is not the reader's answer, and is asked again after Back", a
   expect(isAsking(player.state)).toBe(true);
   await player.dispatch(crash("n5"));
   expect(player.state).toMatchObject({ isTurnSkipped: false, chapter: { waits: false } });
+});
+
+it("a turn that an earlier fault has spoiled says so, and Show me still solves it", async () => {
+  const spoiled = async () => {
+    const player = playerOf("redis-lock");
+    await player.show(1);
+    await player.dispatch(crash("c2"));
+    await player.show(player.state.chapter.scenes.findIndex(({ turn }) => turn));
+    return player;
+  };
+  const [answering, shown] = [await spoiled(), await spoiled()];
+  await answering.dispatch(crash("n1"));
+  expect(wrongAnswer(answering.state)).toBe("notInThisRun");
+  await shown.showMe();
+  expect(shown.state.chapter).toMatchObject({ waits: false, missed: [] });
+});
+
+it.each([
+  ["lease", 1, "A crashes, and the lock stays A’s."],
+  ["zookeeper-lock", 2, "B watches A’s znode"],
+])("%s says nothing of a waiter that the reader has crashed", async (id, scene, words) => {
+  const player = playerOf(id);
+  const told = () => player.state.chapter.scenes.map(({ title, text }) => title[0] + text[0]).join();
+  expect(told()).toContain(words);
+  await player.show(scene);
+  await player.dispatch(crash("c2"));
+  expect(told()).not.toContain(words);
+});
+
+it("a scene that needs a leader waits for the election that the reader has caused", async () => {
+  const player = playerOf("watch");
+  player.showStill(3);
+  await player.show(1);
+  await player.dispatch(crash("n1"));
+  const { chapter, replay } = player.state;
+  const { from, rests } = present(
+    chapter.scenes.find(({ index }) => index === 4),
+    "the catching up",
+  );
+  expect([activeLeader(replay, from) !== null, rests]).toEqual([true, true]);
 });
 
 it.each(["crash-the-leader", "log-replication", "fair-lock"])("%s: Next finds the end without a quorum", async (id) => {

@@ -26,10 +26,11 @@ export const EN = {
   done: "Done.",
   ownWay: "Done, your own way.",
   notTheAnswer: "That was not the answer.",
+  notInThisRun: "That did not work after your earlier actions.",
   tryAgain: "Try again",
   offPath: "Your action changes the ending.",
   backTo: (n: number) => `Undo, and go to scene ${n}`,
-  leftOut: (when: string) => `The story’s step at ${when} no longer applies, and was skipped.`,
+  leftOut: (when: string) => `What the story had planned for ${when} cannot happen in this run.`,
 
   stage: "Stage",
   lab: LAB_EN,

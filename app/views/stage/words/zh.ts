@@ -25,10 +25,11 @@ export const ZH: typeof EN = {
   done: "完成。",
   ownWay: "完成，用的是你自己的办法。",
   notTheAnswer: "这不是正确答案。",
+  notInThisRun: "在你之前的操作之后，这样做没有奏效。",
   tryAgain: "再试一次",
   offPath: "你的操作改变了结局。",
   backTo: (n) => `撤销，并转到第 ${n} 步`,
-  leftOut: (when) => `原定在 ${when}发生的操作已无意义，已跳过。`,
+  leftOut: (when) => `故事原定在 ${when}发生的事，在这次运行里无法发生。`,
 
   stage: "舞台",
   lab: LAB_ZH,
