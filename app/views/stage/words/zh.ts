@@ -29,7 +29,7 @@ export const ZH: typeof EN = {
   tryAgain: "再试一次",
   offPath: "你的操作改变了结局。",
   backTo: (n) => `撤销，并转到第 ${n} 步`,
-  leftOut: (when) => `故事原定在 ${when}发生的事，在这次运行里无法发生。`,
+  leftOut: (when) => `原定在 ${when}发生的事，在这次运行里无法发生。`,
 
   stage: "舞台",
   lab: LAB_ZH,
