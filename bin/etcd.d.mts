@@ -21,6 +21,10 @@ export interface EtcdOptions {
   readonly maxRequestBytes?: number | undefined;
   /** etcd's --max-txn-ops. Default: 128. */
   readonly maxTxnOps?: number | undefined;
+  /** etcd's --heartbeat-interval, in milliseconds. Default: 100. */
+  readonly heartbeatInterval?: number | undefined;
+  /** etcd's --election-timeout, in milliseconds. Default: 1,000. */
+  readonly electionTimeout?: number | undefined;
   /** The text of a fault file. */
   readonly faults?: string | undefined;
   /** Called for each event as it happens. */

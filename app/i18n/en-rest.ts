@@ -37,6 +37,7 @@ export const enRest = {
 
   "cluster.timing.paper": "Raft paper",
   "cluster.timing.wide": "wide election timeouts",
+  "cluster.timing.own": "this run’s own timers",
   "cluster.timing.etcd": "etcd",
 
   "note.became-follower": "{process} becomes a follower in term {term}.",

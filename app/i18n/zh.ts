@@ -76,6 +76,7 @@ const zhRaft = {
 
   "cluster.timing.paper": "Raft 论文",
   "cluster.timing.wide": "宽范围",
+  "cluster.timing.own": "本次运行自定的计时器",
   "cluster.timing.etcd": "etcd",
 
   "transport.step.event": "事件",

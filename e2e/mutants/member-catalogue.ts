@@ -110,7 +110,7 @@ export const MEMBER_MUTANTS: readonly MemberMutant[] = [
   {
     name: "a leader that was paused ends leases before it knows that it still leads",
     file: "systems/etcd/core/member/leases.ts",
-    find: "if (this.#wasPaused(stamp) && this.#core.state.rules.expiryVerified) return this.#verify(stamp);",
+    find: "if (this.#wasPaused(stamp) && this.#core.state.rules.leadershipEnsured) return this.#verify(stamp);",
     replace: "",
     meant: "paused leader",
   },

@@ -1,4 +1,4 @@
-/** Queues the effects that may start a process, `launch` and `forward`, and executes them between rounds. */
+/** Queues the effects that may start or end a process, `launch`, `forward` and `exit`, and executes them between rounds. */
 import type { ProcessId } from "./command.ts";
 import type { SimContext } from "./context.ts";
 import { type Founding, type Launch, type LaunchResult, startsNewCluster } from "./launch.ts";
@@ -16,6 +16,14 @@ export class Launcher {
   request(by: SimProcess, launch: Launch): void {
     const { cause } = this.#sim.core;
     this.#requests.push({ cause, execute: () => this.#deliver(by, launch.machine, this.#launch(launch), cause) });
+  }
+
+  exit(proc: SimProcess): void {
+    const { core, machines } = this.#sim;
+    const execute = (): void => {
+      if (isUp(proc)) core.emit(proc, { type: "crashed", lostBytes: machines.goDown(proc, "crashed"), isExit: true });
+    };
+    this.#requests.push({ cause: core.cause, execute });
   }
 
   forward(by: SimProcess, to: readonly ProcessId[], message: unknown): void {

@@ -33,6 +33,7 @@ export function outOf(self: () => SimProcess, { core, traffic, machines }: SimCo
     probe: (connection) => traffic.connections.probe(connection, self()),
     forward: (to, message, mode) => launcher[mode === "each" ? "broadcast" : "forward"](self(), to, message),
     launch: (launch) => launcher.request(self(), launch),
+    exit: () => launcher.exit(self()),
     emit: core.isTracing ? (event) => void core.emit(self(), event) : null,
   };
 }

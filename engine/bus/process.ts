@@ -72,6 +72,7 @@ export type ForwardedCommand = Extract<
       | "membership"
       | "transfer"
       | "time-out"
+      | "stop"
       | "snapshot"
       | "expire-lease"
       | "compact"
@@ -106,6 +107,8 @@ export interface Out {
   probe?(connection: ConnectionId): void;
   /** Starts a member's machine after this round. Optional, so that test doubles can omit it. */
   launch?(launch: Launch): void;
+  /** Ends the process after this round. */
+  exit?(): void;
   /**
    * Gives a message to the first of these clients that is not stopped, and starts it if it is absent. This stands for
    * the user's own hands, so it happens after this round and bypasses the network.
@@ -129,6 +132,7 @@ export type ProcessEffect =
   | readonly ["close", ConnectionId]
   | readonly ["probe", ConnectionId]
   | readonly ["launch", Launch]
+  | readonly ["exit"]
   | readonly ["forward", readonly ProcessId[], unknown, "each"?]
   | readonly ["emit", AnyEvent];
 
@@ -154,6 +158,8 @@ export interface ProcessSpec {
   readonly config: unknown;
   /** What its disk holds when the run starts. */
   readonly files?: readonly DiskFile[];
+  /** Set if it exits by itself after a `stop` command. */
+  readonly stopsGracefully?: true;
   /** The older engine whose rules the process follows. Default: the current engine. */
   readonly engine?: number;
 }
@@ -218,6 +224,9 @@ export class EffectList implements Out {
   launch(launch: Launch): void {
     this.effects.push(["launch", launch]);
   }
+  exit(): void {
+    this.effects.push(["exit"]);
+  }
 }
 
 /** Applies a recorded effect to `out`. */
@@ -247,6 +256,8 @@ export function applyEffect(effect: ProcessEffect, out: Out): void {
       return out.forward?.(effect[1], effect[2], effect[3]);
     case "launch":
       return out.launch?.(effect[1]);
+    case "exit":
+      return out.exit?.();
     case "emit":
       return out.emit?.(effect[1]);
   }

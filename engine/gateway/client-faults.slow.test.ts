@@ -241,23 +241,27 @@ describe("a graceful stop", () => {
   it("of the leader needs no election timeout", async () => {
     const test = await headless("at 1s, stop the leader gracefully for 1s");
     const before = test.run.state.leader ?? "";
-    await test.pass(1_000);
+    await test.pass(1_200);
     expect([statusOf(test, before), test.run.state.leader === null]).toEqual(["down", false]);
     await test.pass(1_100);
     expect(log(test)).toEqual([`injected ${before}`, `ended ${before}`]);
-    expect(faultCommands(test)).toEqual(["transfer", "crash", "restart"]);
+    expect(faultCommands(test)).toEqual(["stop", "restart"]);
     expectToReplay(test);
   });
 
-  it("of a follower transfers nothing", async () => {
-    expect(faultCommands(await headless("stop a follower gracefully"))).toEqual(["crash"]);
+  it("of a follower leaves the leader alone", async () => {
+    const test = await headless("at 1s, stop a follower gracefully");
+    const before = test.run.state.leader;
+    await test.pass(1_100);
+    expect([faultCommands(test), test.run.state.leader]).toEqual([["stop"], before]);
   });
 
   it("goes ahead when the transfer times out", async () => {
-    const test = await headless("isolate a follower\nstop the leader gracefully");
-    await test.pass(6_000);
-    expect(faultCommands(test)).toEqual(["cut", "transfer"]);
-    await test.pass(1_100);
-    expect(faultCommands(test)).toEqual(["cut", "transfer", "crash"]);
+    const test = await headless("at 1s, stop the leader gracefully\nat 1s, pause the followers");
+    const before = test.run.state.leader ?? "";
+    await test.pass(7_000);
+    expect(statusOf(test, before)).toBe("running");
+    await test.pass(1_200);
+    expect(statusOf(test, before)).toBe("down");
   });
 });

@@ -8,7 +8,7 @@ export type GatewayInput = CommandOf<"outside">;
 
 export type GatewayOutput =
   /** The first pong of a connection means that the member has accepted it. */
-  | { readonly is: "pong" | "closed"; readonly connection: number }
+  | { readonly is: "pong" | "goaway" | "closed"; readonly connection: number }
   /** `weight`: the bytes that it uses of a watch's flow-control window. */
   | {
       readonly is: "message";

@@ -216,6 +216,7 @@ export class GatewaySession {
     this.#compactor.add(traced);
     if (event.type === "outside-heard") this.#forwardResponse(event);
     else if (event.type === "outside-closed") this.#onClose(event.connection);
+    else if (event.type === "outside-goaway") this.#outbox.push({ is: "goaway", connection: event.connection });
     else if (event.type === "outside-pong") this.#outbox.push({ is: "pong", connection: event.connection });
     else if (event.type === "crashed" || event.type === "panicked")
       for (const [connection, client] of this.#connections) if (client === process) this.#onClose(connection);

@@ -1,8 +1,9 @@
 /** Validates a lab's configuration. The home page loads `config.ts` before its first picture, but needs none of this. */
 import { HOUR, MS, SECOND } from "../base/units.ts";
 import { SYSTEM_INFO } from "../systems/all/about.ts";
-import type { LabSetup } from "../systems/contract/config.ts";
+import type { LabSetup, SystemInfo } from "../systems/contract/config.ts";
 import { type BadOption, badOption } from "../systems/contract/options.ts";
+import { timerOutOfRange } from "../systems/contract/timers.ts";
 import { backingSystemOf, declarationOf, DECLARED, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import {
   DEFAULT_PARAMS,
@@ -29,6 +30,7 @@ const SETUP_FIELDS = Object.keys({
   checkpoints: true,
   durable: true,
   sequenceFrom: true,
+  timers: true,
 } satisfies Record<keyof LabSetup, true>);
 const CLIENT_FIELDS: readonly (keyof LabClientSpec)[] = ["startAt", "params", "variant", "program", "server"];
 const OPTIONAL_PARAMS: readonly (keyof LockParams)[] = ["twice", "again", "knowsRoot", "trial", "options", "orders"];
@@ -90,6 +92,8 @@ export function checkLab(lab: LabConfig): LabProblem | null {
   if (misfit !== undefined) return { field: "program", program: misfit };
   const [release, { releases }] = [releaseOf(lab), SYSTEM_INFO[backingSystemOf(lab.system)]];
   if (!releases.some((known) => known === release)) return { field: "release", release, releases };
+  const badTimer = lab.setup?.timers && timerOutOfRange(lab.setup.timers);
+  if (badTimer) return badTimer;
   const limits = timeLimitsOf(lab);
   const ranges = { ttl: [1 * MS, limits.ttl], work: [0, limits.work], ...RANGES } as const;
   const bounds: (readonly [string, number, number, number])[] = [
@@ -125,8 +129,10 @@ export function assertLab(lab: LabConfig): void {
 
 function unknownFieldOf(lab: LabConfig): UnknownField | null {
   const params = [...Object.keys(DEFAULT_PARAMS), ...OPTIONAL_PARAMS];
+  const { raft }: SystemInfo = SYSTEM_INFO[backingSystemOf(lab.system)];
+  const ofSetup = SETUP_FIELDS.filter((field) => field !== "timers" || raft !== undefined);
   const [first = null] = [
-    ...unknownIn("setup", lab.setup, SETUP_FIELDS),
+    ...unknownIn("setup", lab.setup, ofSetup),
     ...unknownIn("params", lab.params, params),
     ...lab.clients.flatMap((client, i) => [
       ...unknownIn(`clients[${i}]`, client, CLIENT_FIELDS),

@@ -39,6 +39,10 @@ const FRESH_MS = 100;
 const PINGS_MAX = 1_000;
 
 export class ClientConnection {
+  /** The member is stopping. A protocol that cannot say so closes its connection if that is idle. */
+  onGoAway = (): void => {
+    if (this.#calls.size === 0) this.#host.drop();
+  };
   readonly #connection: number;
   readonly #host: ConnectionHost;
   readonly #calls = new Map<number, { readonly sink: ResponseSink; taken: number }>();
@@ -113,6 +117,7 @@ export class ClientConnection {
   receive(output: GatewayOutput): void {
     [this.#lastOutputMs, this.#pinged] = [performance.now(), 0];
     if (output.is === "pong") for (const pong of this.#pings.splice(0)) pong();
+    else if (output.is === "goaway") this.onGoAway();
     else if (output.is === "closed") this.#host.drop();
     else if (output.is === "message") {
       const { call, bytes, weight } = output;

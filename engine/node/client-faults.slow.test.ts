@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { Call, Etcd, EtcdOptions, Report } from "../../bin/etcd.mjs";
+import { TestGrpcClient } from "../../e2e/fixtures/gateway/client.ts";
 import { readFaults } from "../gateway/faults/file.ts";
 import { unreachableFaults } from "../gateway/faults/unreachable.ts";
 import { replayed, SPEC } from "../../e2e/fixtures/gateway/test-session.ts";
@@ -120,6 +121,16 @@ describe.skipIf(process.platform === "win32")("a real client", () => {
     const { targets } = await etcd.inject("stop the leader gracefully");
     await etcd.until(`${targets.join()} is down`);
     expect(etcd.leader).not.toBeNull();
+    expectToReplay(await etcd.stop());
+  });
+
+  it("is told by GOAWAY that its member stops", async () => {
+    const etcd = await cluster();
+    const { session } = new TestGrpcClient(etcd.endpoints[0] as string);
+    await once(session, "remoteSettings");
+    const [[code]] = await Promise.all([once(session, "goaway"), etcd.inject("stop n1 gracefully")]);
+    await etcd.until("n1 is down");
+    expect(code).toBe(0);
     expectToReplay(await etcd.stop());
   });
 

@@ -34,6 +34,8 @@ ETCD_ENDPOINTS (host:port,…) and in ETCD_URLS (http://host:port,…).
   --cert-file F, --key-file F   also accept TLS on the ports
   --allow-host NAME             also serve HTTP/1 requests for this host name; repeatable
   --release R     etcd version to simulate: ${RELEASES.join(" (default) or ")}
+  --heartbeat-interval MS       as in etcd (default: 100)
+  --election-timeout MS         as in etcd: from five heartbeats to 50000 (default: 1000)
   --quota-backend-bytes N       as in etcd; -1 for none (default, or 0: 64 MiB, because all members share one process)
   --max-request-bytes N         as in etcd, up to 10 MiB (default: 1.5 MiB)
   --max-txn-ops N               as in etcd (default: 128)
@@ -60,6 +62,8 @@ export const FLAGS = {
   "key-file": TEXT,
   "allow-host": LIST,
   release: TEXT,
+  "heartbeat-interval": TEXT,
+  "election-timeout": TEXT,
   "quota-backend-bytes": TEXT,
   "max-request-bytes": TEXT,
   "max-txn-ops": TEXT,
@@ -126,6 +130,8 @@ export function optionsOf({ seed, members, release, page, out, ...rest }: Flags)
   return {
     seed: number(seed),
     members: number(members),
+    heartbeatInterval: number(rest["heartbeat-interval"]),
+    electionTimeout: number(rest["election-timeout"]),
     quotaBytes: number(rest["quota-backend-bytes"]),
     maxRequestBytes: number(rest["max-request-bytes"]),
     maxTxnOps: number(rest["max-txn-ops"]),

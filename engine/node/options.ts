@@ -6,6 +6,7 @@ import type { EtcdOptions } from "../../bin/etcd.mjs";
 import { RELEASES } from "../systems/etcd/core/releases.ts";
 import { MEMBERS_MAX } from "../bus/command.ts";
 import { integer } from "../bus/commands/ranges.ts";
+import { type FreeTimers, timersProblem } from "../systems/contract/timers.ts";
 import { UsageError } from "./usage.ts";
 
 const Options = v.strictObject(
@@ -29,6 +30,8 @@ const Options = v.strictObject(
       v.message(integer(1, REQUEST_BYTES_MAX), `The request limit must be 1 to ${REQUEST_BYTES_MAX} bytes.`),
     ),
     maxTxnOps: v.optional(v.message(integer(1), "The limit on a transaction's operations must be a positive integer.")),
+    heartbeatInterval: v.optional(v.number("The heartbeat interval must be a number of milliseconds.")),
+    electionTimeout: v.optional(v.number("The election timeout must be a number of milliseconds.")),
     faults: v.optional(v.string("faults must be a string with the text of a fault file."), ""),
     tls: v.optional(
       v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls must be { cert, key }, as PEM text."),
@@ -52,7 +55,16 @@ export function checkOptions(given: EtcdOptions) {
   if (!checked.success) throw new UsageError(checked.issues[0].message);
   const { members, ports = Array.from({ length: members ?? 3 }, () => 0) } = checked.output;
   if (ports.length !== (members ?? ports.length)) throw new UsageError(`${members} members need ${members} ports.`);
-  return { ...checked.output, ports };
+  return { ...checked.output, ports, timers: timersOf(checked.output) };
+}
+
+/** A timer that is not given keeps etcd's default. */
+function timersOf({ heartbeatInterval, electionTimeout }: v.InferOutput<typeof Options>): FreeTimers | undefined {
+  if (heartbeatInterval === undefined && electionTimeout === undefined) return undefined;
+  const timers = { heartbeatMs: heartbeatInterval ?? 100, electionMs: electionTimeout ?? 1_000 };
+  const problem = timersProblem(timers, { heartbeatMs: "The heartbeat interval", electionMs: "The election timeout" });
+  if (problem !== null) throw new UsageError(`${problem}.`);
+  return timers;
 }
 
 /** Parses a flag's integer value. `Number` alone would accept "" and "0x10". */

@@ -317,9 +317,13 @@ export class Replica implements Process {
       get term() {
         return peer.term;
       },
+      // `#ticksEndAt` is one heartbeat interval after the wait began.
+      isStalledFor: (heartbeats) =>
+        this.#now >= this.#ticksEndAt + (heartbeats - 1) * this.#config.heartbeatTicks * this.#config.tick,
       status: () => peer.status(),
       progress: () => peer.progress(),
       takeSnapshot: () => this.#takeSnapshot(this.#config.catchUpEntries),
+      exit: () => this.#out.exit?.(),
       rng: this.#rng,
       emit: this.#out.emit,
     };
@@ -582,6 +586,7 @@ export class Replica implements Process {
         return this.#takeSnapshot(0);
       case "expire-lease":
       case "compact":
+      case "stop":
         return this.#service.onCommand?.(ask, stamp);
       case "settings":
         this.#settings = ask.settings;

@@ -72,16 +72,22 @@ export interface ServiceHost {
   /** The commit index known to this member. */
   readonly commit: LogIndex;
   readonly term: Term;
+  /** Whether the Raft loop has been waiting for the disk for at least this many heartbeat intervals. */
+  isStalledFor(heartbeats: number): boolean;
   status(): PeerStatus;
   /** The replication progress of each member. Meaningful only on a leader. */
   progress(): readonly { readonly id: NodeId; readonly progress: ProgressView }[];
   /** Takes a snapshot and compacts the log, as if the snapshot count had been reached. */
   takeSnapshot(): void;
+  /** Ends the member's process after this round. */
+  exit(): void;
   /** The member's RNG, whose state is checkpointed. */
   readonly rng: Rng;
   /** Null when there is no trace listener. */
   readonly emit: ((event: AnyEvent) => void) | null;
 }
+
+export type ServiceCommand = CommandOf<"expire-lease"> | CommandOf<"compact"> | CommandOf<"stop">;
 
 export interface Service {
   /** Set if the real system writes its log on a separate thread, so that a slow disk blocks nothing else. */
@@ -118,7 +124,7 @@ export interface Service {
   onRoleChange(status: PeerStatus, stamp: Stamp): void;
   onWake(stamp: Stamp): void;
   /** A command that concerns the service and not Raft. */
-  onCommand?(command: CommandOf<"expire-lease"> | CommandOf<"compact">, stamp: Stamp): void;
+  onCommand?(command: ServiceCommand, stamp: Stamp): void;
 
   /** A short label for the command in the log view. */
   label(command: LogCommand): string;

@@ -1,7 +1,7 @@
 /** The engine and hash versions. Links store both, and golden runs are keyed by them. */
 
 /** Increment whenever the same seed, config and commands may produce a different run. */
-export const ENGINE_VERSION = 13;
+export const ENGINE_VERSION = 14;
 /** Runs of this engine and later ones replay exactly: processes keep the older rules, and select them with `predates`. */
 export const OLDEST_EXACT_ENGINE = 8;
 /** Increment whenever the same run may get a different hash (`trace/hash.ts`), as when a trace event is added. */

@@ -45,7 +45,7 @@ export function resolveAction(
     }
     case "shut-down": {
       const running = targets.filter((id) => state.processes.get(id)?.status === "running");
-      return { targets: running, commands: running.map((process) => ({ type: "crash", process })) };
+      return { targets: running, commands: running.map((process) => ({ type: "stop", process })) };
     }
     case "expire-lease": {
       const { leader } = state;
@@ -105,12 +105,6 @@ function resolveOnCall(
       return fault({ do: "isolate", connection, others, leases }, letThrough);
     }
   }
-}
-
-/** The member to which a leader among `stopping` transfers leadership first, or null if there is no need or no way. */
-export function successorOf(stopping: readonly ProcessId[], state: State): ProcessId | null {
-  if (state.leader === null || !stopping.includes(state.leader)) return null;
-  return resolve("followers", state).find((id) => !stopping.includes(id)) ?? null;
 }
 
 /** Leaves out the targets on which the command would have no effect, so that they do not count as injected faults. */

@@ -36,7 +36,7 @@ export type Action =
   | { readonly do: "each"; readonly target: FaultTarget; readonly command: CommandTemplate }
   /** Starts the targets that are down. If none is down, crashes them first. */
   | { readonly do: "restart"; readonly target: FaultTarget }
-  /** Crashes the targets, after a leader among them has transferred leadership. */
+  /** Stops the targets gracefully. */
   | { readonly do: "shut-down"; readonly target: FaultTarget }
   /** `others`: the members that are not targets. `only` cuts one direction, as seen from the targets. */
   | {

@@ -14,11 +14,11 @@ export class LabObserver implements LockClients {
   readonly facts: CaseFacts;
   readonly #fold: LabFold;
 
-  constructor(lab: LabConfig) {
+  constructor(lab: LabConfig, engine?: number) {
     assertLab(lab);
     this.ids = clientIds(lab);
     this.facts = new CaseFacts(lab);
-    this.#fold = new LabFold(lab, null, WHOLE_HISTORY);
+    this.#fold = new LabFold(lab, null, WHOLE_HISTORY, engine);
   }
 
   add(traced: TraceEvent): void {

@@ -46,7 +46,7 @@ export interface ScenarioResult {
 
 export function run(scenario: Scenario, { registry = ALL_SYSTEMS, listener, source }: RunOptions = {}): ScenarioResult {
   const { spec, startsAt = 0, endsAt, properties } = scenario;
-  const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab);
+  const lab = spec.config.lab === undefined ? null : new LabObserver(spec.config.lab, spec.engine);
   let events = 0;
   const simulation = new Simulation(registry, scenario, {
     clients: lab ?? undefined,

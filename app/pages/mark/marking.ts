@@ -83,7 +83,7 @@ export class Marking {
     const handIn = readHandIn(entry.link, this.named);
     if ("reason" in handIn)
       return { ...entry, isForAnother: handIn.isForAnother, verdict: { outcome: "unjudged", reason: handIn.reason } };
-    const key = fingerprintOf([handIn.judge.revision, handIn.answer]);
+    const key = fingerprintOf([handIn.judge.revision, handIn.judge.engine, handIn.answer]);
     const known = this.verdicts.get(key);
     const verdict = known ?? (await verdictOn(handIn, signal).catch(failure));
     if (!known && !signal.aborted && verdict.outcome !== "unjudged") {

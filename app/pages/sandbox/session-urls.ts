@@ -6,7 +6,7 @@ import type { Slot } from "./saved-runs.ts";
 const URL_NAMES: Readonly<Record<SandboxKind, string>> = { raft: "raft", etcd: "etcd", labs: "locks" };
 const KINDS = ["raft", "etcd", "labs"] as const;
 export const SLOTS = [...KINDS, "editor"] as const;
-const RUN_PARAMETERS = ["story", "members", "timing", "rules", "seed", "speed", "services", "autoplay"];
+const RUN_PARAMETERS = ["story", "members", "timing", "timers", "rules", "seed", "speed", "services", "autoplay"];
 
 export const urlOf = (slot: Slot): string =>
   runUrl(slot === "editor" ? { sandbox: "locks", edit: "" } : { sandbox: URL_NAMES[slot] });

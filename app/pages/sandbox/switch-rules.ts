@@ -19,12 +19,13 @@ export async function switchRules(session: Session, player: LivePlayback, rules:
 }
 
 /** A teacher may copy the address bar, so the URL says as much about the run as parameters can. */
-function urlFor({ seed, config: { members, timing } }: RunSpec, rules: RaftRules): string {
+function urlFor({ seed, config: { members, timing, timers } }: RunSpec, rules: RaftRules): string {
   return runUrl({
     sandbox: "raft",
     rules,
     ...(members !== FIRST_SPEC.config.members && { members: String(members) }),
     ...(timing !== FIRST_SPEC.config.timing && { timing }),
+    ...(timers && { timers: `${timers.heartbeatMs},${timers.electionMs}` }),
     ...(seed !== FIRST_SPEC.seed && { seed: String(seed) }),
   });
 }

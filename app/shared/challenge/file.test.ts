@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { describeFileProblem } from "../../views/file-problem.ts";
 import { actionsOf, CHALLENGE_FILES } from "../../../engine/api/challenge.ts";
 import { courseOf } from "../../../engine/api/catalogue.ts";
+import { ENGINE_VERSION } from "../../../engine/index.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { isChallengeLink } from "../link/fragment.ts";
 import { packLink } from "../link/link.ts";
@@ -108,7 +109,7 @@ it.each([...CHALLENGE_FILES])("%s fits in a link", async (_, file) => {
   const url = `https://example.org/#${link.ok && link.value}`;
   expect([isChallengeLink(url), decodeChallenge(url)]).toEqual([
     true,
-    { ok: true, value: { challenge: file, answer: [0] } },
+    { ok: true, value: { challenge: file, answer: [0], engine: ENGINE_VERSION } },
   ]);
 });
 

@@ -3,7 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Challenge, Move, Repair } from "../../../engine/api/challenge.ts";
-import { decodeText, integer } from "../../../engine/index.ts";
+import { decodeText, ENGINE_VERSION, integer } from "../../../engine/index.ts";
 import { bytesOf } from "../link/bytes-of.ts";
 import { type LinkResult, packLink, refuse, unpackLink } from "../link/link.ts";
 import { parseFile } from "../link/run-file.ts";
@@ -27,6 +27,8 @@ export interface NamedChallenge {
   readonly source: string | object;
   /** For a challenge of the course; see `revisionsOf`. */
   readonly revision?: number | undefined;
+  /** Set if an older engine judges the answer, because that engine made its link. */
+  readonly engine?: number | undefined;
 }
 
 function attempt<Value>(parse: () => Value): LinkResult<Value> {
@@ -68,16 +70,20 @@ export function named(source: unknown): LinkResult<NamedChallenge> {
     : parsed;
 }
 
+/** The last engine whose links did not name it. */
+export const UNNAMED_ENGINE = 13;
+
 const LinkSchema = v.strictObject({
   challenge: v.unknown(),
   answer: v.optional(v.unknown()),
   revision: v.optional(integer(1)),
+  engine: v.optional(integer(UNNAMED_ENGINE), UNNAMED_ENGINE),
 });
 
 export const encodeChallenge = (
-  { source, revision }: Omit<NamedChallenge, "challenge">,
+  { source, revision, engine = ENGINE_VERSION }: Omit<NamedChallenge, "challenge">,
   answer?: Answer,
-): Promise<LinkResult<string>> => packLink({ challenge: source, answer, revision });
+): Promise<LinkResult<string>> => packLink({ challenge: source, answer, revision, ...(answer && { engine }) });
 
 /** Neither part is validated yet, because the reader chooses the definition that the answer is judged by. */
 export function decodeChallenge(text: string): LinkResult<v.InferOutput<typeof LinkSchema>> {

@@ -55,6 +55,8 @@ it.each([
   ["seed", "9007199254740992"],
   ["seed", "0x10"],
   ["timing", "constructor"],
+  ["timers", "500"],
+  ["timers", "500,1000"],
   ["rules", "Paper"],
   ["speed", "2"],
   ["lang", "xx"],

@@ -98,7 +98,7 @@ export class EtcdCluster {
     }
     if (input.type !== "received") return;
     const frame = input.data as ServerFrame;
-    if (frame.type === "pong" || frame.type === "settings") return;
+    if (frame.type === "pong" || frame.type === "settings" || frame.type === "goaway") return;
     const stream = this.#streams.get(frame.call);
     if (frame.type === "answer") this.#answers.set(frame.call, { body: frame.body });
     else if (frame.type === "message") {

@@ -1,11 +1,13 @@
-/** Process lifecycle commands: crash, restart, pause, resume, and adding or removing a machine. */
+/** Process lifecycle commands: crash, stop, restart, pause, resume, and adding or removing a machine. */
 import { isDown } from "../sim-process.ts";
-import { known, machine, member, unless, up } from "./checks.ts";
+import { known, machine, member, unless, up, valid } from "./checks.ts";
 import type { Handlers } from "./entry.ts";
 
 declare module "../command.ts" {
   interface Commands {
     crash: { process: ProcessId };
+    /** Sends SIGTERM. The process goes on until it exits by itself, and is then down as after a crash. */
+    stop: { process: ProcessId };
     restart: { process: ProcessId };
     pause: { process: ProcessId };
     resume: { process: ProcessId };
@@ -29,6 +31,12 @@ export const LIFECYCLE = {
     },
     combine: (active, process) => active[0] ?? { type: "restart", process },
     notes: { crashed: "harm" },
+  },
+  stop: {
+    check: ({ process }, sim) =>
+      up(process, sim) ??
+      valid(sim.core.processOf(process).spec.stopsGracefully === true, "process", "cannot-stop-gracefully"),
+    execute: (command, { machines }) => machines.ask(command.process, command),
   },
   restart: {
     check: ({ process }, sim) =>

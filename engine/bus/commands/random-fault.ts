@@ -19,6 +19,8 @@ export interface CommandGenerator {
   readonly always?: true;
   /** Lock fuzzing skips it: it repairs a fault, needs Raft, or picks a message by its number. */
   readonly clusterOnly?: true;
+  /** Only the fuzzer of a system that supports the command enables it. */
+  readonly isOptIn?: true;
   readonly commands: (fuzz: RandomFault, sim: RandomFaultContext) => readonly Command[];
 }
 
@@ -36,6 +38,8 @@ export interface RandomFault {
   /** The largest clock jump, in seconds. */
   readonly jumpMax: number;
   readonly held: MessageId[];
+  /** Members that were told to stop since the last repair. */
+  readonly stopped: ProcessId[];
   /** Members spawned during the run, and members chosen for removal (each once, never the first). */
   readonly spawned: ProcessId[];
   readonly removed: ProcessId[];

@@ -199,6 +199,7 @@ it.each([
   ["crash n1 when there is a leader for 2s", "could belong to the fault or to the condition"],
   ["when alice cals Txn, drop teh reply", 'Did you mean "when alice calls Txn, drop the reply"?'],
   ["when alice calls Tnx, pause the calller", 'Did you mean "when alice calls txn, pause the caller"?'],
+  ["every 1s, pause n1 for 2s", "The period is 1000ms, and must be at least the fault's duration of 2000ms."],
   ["stop n1 gracefuly", 'Did you mean "stop n1 gracefully"?'],
   ["when alice calls Frobnicate, heal", 'at "Frobnicate": expected a method'],
   ["when alice calls Txn", "at its end: expected a fault"],

@@ -176,5 +176,10 @@ function withDuration(action: Action, duration: Micros): FaultEffect {
 }
 
 function faultOf(trigger: Trigger, effect: FaultEffect): Fault {
+  const { duration = 0 } = effect;
+  if (trigger.on === "interval" && trigger.every < duration)
+    throw new FaultProblem(
+      `The period is ${trigger.every / MS}ms, and must be at least the fault's duration of ${duration / MS}ms. Lengthen "every …", or shorten "for …".`,
+    );
   return { trigger, ...effect, waits: true };
 }

@@ -44,6 +44,9 @@ interface Stream {
   received: number;
 }
 
+const STREAM_ID_MAX = 0x7fff_ffff;
+const NO_ERROR = 0;
+
 export class Http2Connection {
   readonly #socket: Socket;
   readonly #connection: ClientConnection;
@@ -57,6 +60,7 @@ export class Http2Connection {
   #unread: Buffer = Buffer.alloc(0);
   #hasPreface = false;
   #lastStream = 0;
+  #draining: "pinged" | "answered" | null = null;
   /** A HEADERS frame that awaits its CONTINUATION. */
   #partialHeaders: Http2Frame | null = null;
 
@@ -80,6 +84,7 @@ export class Http2Connection {
 
   start(): void {
     this.#replies.write(frame(TYPE.settings, 0, 0, Buffer.from([0, SETTING.streams, ...uint32s(STREAMS_MAX)])));
+    this.#connection.onGoAway = () => this.#drain();
     this.#socket.on("close", () => this.#streams.forEach((_, id) => this.#close(id)));
     this.#socket.on("data", (chunk: Buffer) => {
       this.#unread = this.#unread.length === 0 ? chunk : Buffer.concat([this.#unread, chunk]);
@@ -99,6 +104,28 @@ export class Http2Connection {
       this.#socket.resume();
       this.#read();
     });
+  }
+
+  /**
+   * Ends the connection gracefully, as gRPC's server does (RFC 9113, §6.8). The first GOAWAY names no last stream, and
+   * the answer to the ping shows that no further call is on its way.
+   */
+  #drain(): void {
+    this.#draining = "pinged";
+    this.#replies.write(frame(TYPE.goAway, 0, 0, uint32s(STREAM_ID_MAX, NO_ERROR)));
+    this.#replies.write(frame(TYPE.ping, 0, 0, Buffer.alloc(8)));
+  }
+
+  #onPingAck(): void {
+    if (this.#draining === "pinged") this.#draining = "answered";
+    this.#endIfDrained();
+  }
+
+  #endIfDrained(): void {
+    if (this.#draining !== "answered" || this.#streams.size > 0) return;
+    this.#draining = null;
+    // The last reply is written first.
+    setImmediate(() => this.#socket.writable && this.#goAway(NO_ERROR));
   }
 
   #goAway(code: number, debugData = ""): void {
@@ -155,7 +182,7 @@ export class Http2Connection {
         return flags & FLAG.ack ? undefined : this.#onSettings(payload);
       case TYPE.ping:
         ensure(payload.length === 8 && stream === 0);
-        return flags & FLAG.ack ? undefined : this.#connection.ping(() => this.#pong(payload));
+        return flags & FLAG.ack ? this.#onPingAck() : this.#connection.ping(() => this.#pong(payload));
       case TYPE.windowUpdate:
         ensure(payload.length === 4, ERROR.frameSize);
         return this.#replies.increaseWindow(stream, payload.readUInt32BE(0) & 0x7fffffff);
@@ -230,5 +257,6 @@ export class Http2Connection {
     this.#streams.delete(id);
     this.#replies.forget(id);
     stream?.request?.closed();
+    this.#endIfDrained();
   }
 }

@@ -6,7 +6,7 @@
 import { type Micros, MS } from "../../base/units.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import type { TraceEvent } from "../../bus/events.ts";
-import { TIMINGS } from "../../systems/contract/config.ts";
+import { timingOf } from "../../systems/contract/config.ts";
 import { type Cluster, newestConf, quorumOf } from "../../trace/quorum.ts";
 import { isFault, type MemberView, type Note, type QuorumView, type RunScene, latestScenes } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
@@ -52,7 +52,7 @@ export class SceneDetector {
 
   constructor(
     { scenes, reported }: SceneDetectorState,
-    { lab, timing }: RunConfig,
+    config: RunConfig,
     cluster: () => ClusterView,
     isComplete = false,
   ) {
@@ -60,8 +60,8 @@ export class SceneDetector {
     this.#isComplete = isComplete;
     this.#taken = this.count;
     this.#reported = reported;
-    this.#from = lab?.warmUp ?? 0;
-    this.#tick = TIMINGS[timing].tick;
+    this.#from = config.lab?.warmUp ?? 0;
+    this.#tick = timingOf(config).tick;
     this.#cluster = cluster;
   }
 

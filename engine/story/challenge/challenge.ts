@@ -81,6 +81,8 @@ export interface FixChallenge extends Texts {
   /** In seconds. A dead holder blocks the other clients for a whole TTL, and the search waits for any. */
   readonly ttlMax?: number | undefined;
   readonly solution?: Repair | undefined;
+  /** The older engine that judges a repair, as in a `RunSpec`. */
+  readonly engine?: number;
 }
 
 /** A cell of the report card that must read "Held". */

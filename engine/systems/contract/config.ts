@@ -5,6 +5,7 @@ import type { TimerRule } from "../../raft/timer-rule.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../bus/command.ts";
 import type { Timing } from "../../trace/timing.ts";
 import type { OptionSpecs, OptionValues } from "./options.ts";
+import { type FreeTimers, timingOfTimers } from "./timers.ts";
 
 export type { Timing };
 
@@ -27,6 +28,8 @@ export interface ClusterConfig {
   readonly timing: TimingProfile;
   /** Replaces parts of the profile, in its ticks. */
   readonly customTiming?: Pick<Timing, "electionSpreadTicks" | "heartbeatTicks">;
+  /** Replaces the profile. A lab has them in its `setup`. */
+  readonly timers?: FreeTimers;
   /** Default: etcd's. */
   readonly timerRule?: TimerRule;
   readonly preVote: boolean;
@@ -41,8 +44,8 @@ export interface ClusterConfig {
   readonly initialLogs?: readonly (readonly number[])[];
 }
 
-export function timingOf({ timing, customTiming }: Pick<ClusterConfig, "timing" | "customTiming">): Timing {
-  return { ...TIMINGS[timing], ...customTiming };
+export function timingOf(config: Pick<ClusterConfig, "timing" | "customTiming" | "timers">): Timing {
+  return config.timers ? timingOfTimers(config.timers) : { ...TIMINGS[config.timing], ...config.customTiming };
 }
 
 /** The settings of a lab's servers. A system adds its own fields, by module augmentation in its `about.ts`. */
@@ -51,6 +54,8 @@ export interface LabSetup {
   readonly release?: string;
   /** Values for the server options that the system declares in its `about.ts`. */
   readonly options?: OptionValues;
+  /** For servers that run Raft. Default: etcd's defaults. */
+  readonly timers?: FreeTimers;
 }
 
 /** The servers that a lab asks for. */

@@ -33,6 +33,8 @@ export interface Oracle {
    * Set if engine version 8 ignored `endsAt` for this oracle, and ended a hold only when the server deleted the key.
    */
   readonly deletesLazily?: boolean;
+  /** For systems whose servers keep the lock only in memory: a server has crashed. @returns as for `add` */
+  onMemoryLost?(server: ProcessId): boolean;
   whyGone(identity: string): LockLossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;

@@ -42,6 +42,8 @@ export function describeEtcd(data: unknown): Described {
       return plain("request", 0, { value: "PING" });
     case "pong":
       return plain("response", 0, { value: "PING ACK" });
+    case "goaway":
+      return plain("response", 0, { value: "GOAWAY" });
     case "settings":
       return plain("response", 0, { value: "SETTINGS" });
     case "lease-ask":

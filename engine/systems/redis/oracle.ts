@@ -105,17 +105,26 @@ export class RedisOracle implements Oracle {
       return isNamed || isTaken;
     }
     if (event.type === "redis-started") {
-      const before = this.#facts.values.get(process);
       // Keys loaded from disk were emitted at this same instant.
-      if (before === undefined || before.at === traced.at) return false;
-      if (process === this.#facts.primary) this.#clearOwner("forgotten");
-      if (this.#decides(process)) this.#recordLoss(before.value, "forgotten");
-      const values = new Map(this.#facts.values);
-      values.delete(process);
-      this.#facts.values = values;
-      return true;
+      return this.#facts.values.get(process)?.at !== traced.at && this.#forget(process);
     }
     return false;
+  }
+
+  /** A crashed primary's replica may have the key, so there the failover or the restart decides. */
+  onMemoryLost(server: ProcessId): boolean {
+    return (this.#mode === "majority" || this.#servers.length === 1) && this.#forget(server);
+  }
+
+  #forget(server: ProcessId): boolean {
+    const before = this.#facts.values.get(server);
+    if (before === undefined) return false;
+    if (server === this.#facts.primary) this.#clearOwner("forgotten");
+    if (this.#decides(server)) this.#recordLoss(before.value, "forgotten");
+    const values = new Map(this.#facts.values);
+    values.delete(server);
+    this.#facts.values = values;
+    return true;
   }
 
   queue(now: Micros): readonly QueueEntry[] {

@@ -31,11 +31,19 @@ describe("a fuzz run of a Raft cluster", () => {
     expect(run(JSON.parse(JSON.stringify(scenario)))).toMatchObject({ commands, verdicts, events });
   });
 
+  it("stops etcd's members gracefully and varies its timers, and violates no property", () => {
+    const results = Array.from({ length: 40 }, (_, i) => fuzzCluster(i + 1, { system: "etcd", length: 5 * SECOND }));
+    expect(results.flatMap(({ verdicts }) => verdicts.filter(({ status }) => status !== "holds"))).toEqual([]);
+    const stopped = results.filter(({ commands }) => commands.some(({ command }) => command.type === "stop"));
+    expect(stopped.length).toBeGreaterThan(3);
+    expect(results.filter(({ scenario }) => scenario.spec.config.timers).length).toBeGreaterThan(3);
+  });
+
   it("uses every kind of fault, makes progress, and violates no property", () => {
     const results = Array.from({ length: 60 }, (_, i) => fuzzCluster(i + 1, { length: 4 * SECOND }));
     expect(results.flatMap(({ verdicts }) => verdicts.filter(({ status }) => status !== "holds"))).toEqual([]);
     const labels = new Set(results.flatMap(({ injected }) => injected.map(({ label }) => label)));
-    expect(GENERATORS.filter(({ name }) => !labels.has(name))).toEqual([]);
+    expect(GENERATORS.filter(({ name, isOptIn }) => !isOptIn && !labels.has(name))).toEqual([]);
     const total = (name: string) => results.reduce((sum, { counts }) => sum + (counts[name] ?? 0), 0);
     expect(total("elections")).toBeGreaterThan(60);
     expect(total("commits")).toBeGreaterThan(1_000);

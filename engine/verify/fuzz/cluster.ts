@@ -4,9 +4,10 @@ import { type Micros, MS } from "../../base/units.ts";
 import type { RunConfig } from "../../run/config.ts";
 import { pick } from "../../bus/commands/random-fault.ts";
 import type { SystemName } from "../../systems/all/about.ts";
-import { type TimingProfile, TIMINGS } from "../../systems/contract/config.ts";
+import { type TimingProfile, timingOf, TIMINGS } from "../../systems/contract/config.ts";
 import { run, type RunOptions, type ScenarioResult } from "../run.ts";
 import type { Property } from "../scenario.ts";
+import { GENERATORS } from "./generators.ts";
 import { Nemesis } from "./nemesis.ts";
 
 export interface ClusterFuzzOptions extends Omit<RunOptions, "source"> {
@@ -28,10 +29,11 @@ export function fuzzCluster(
   const rng = rngFor(seed, "chaos");
   const drawn = drawConfig(rng);
   const isEtcd = system === "etcd";
-  const config = isEtcd
-    ? { ...drawn, system, members: Math.min(ETCD_MEMBERS_MAX, drawn.members), clients: Math.max(2, drawn.clients) }
-    : drawn;
-  const { tick, electionTicks, electionSpreadTicks } = TIMINGS[config.timing];
+  // These choices have a stream of their own, so that they leave the other seeds' runs as they are.
+  const operator = rngFor(seed, "operator");
+  const own = isEtcd && operator.below(3) === 0 ? GENERATORS.filter(({ isOptIn }) => isOptIn) : [];
+  const config = isEtcd ? forEtcd(drawn, operator) : drawn;
+  const { tick, electionTicks, electionSpreadTicks } = timingOf(config);
   const within = RECOVERY_TIMEOUTS * (electionTicks + electionSpreadTicks) * tick;
   const usual: Property[] = [
     { is: "invariants" },
@@ -41,8 +43,18 @@ export function fuzzCluster(
   ];
   return run(
     { spec: { seed, config }, faults: [], endsAt: length + within, properties: properties ?? usual },
-    { ...options, source: new Nemesis(rng, config, length) },
+    { ...options, source: new Nemesis(rng, config, length, own) },
   );
+}
+
+function forEtcd(drawn: RunConfig, rng: Rng): RunConfig {
+  const heartbeatMs = pick(rng, [30, 50, 100, 250]);
+  const timers = { heartbeatMs, electionMs: rng.between(5 * heartbeatMs, 20 * heartbeatMs) };
+  // The latencies were drawn for the profile's election timeout, which must not get shorter.
+  const { tick, electionTicks } = timingOf(drawn);
+  const hasTimers = rng.below(3) === 0 && timers.electionMs * MS >= tick * electionTicks;
+  const [members, clients] = [Math.min(ETCD_MEMBERS_MAX, drawn.members), Math.max(2, drawn.clients)];
+  return { ...drawn, system: "etcd", members, clients, ...(hasTimers && { timers }) };
 }
 
 const SIZES = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7, 9] as const;

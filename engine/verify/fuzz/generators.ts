@@ -6,7 +6,7 @@ import type { CommandMetadata } from "../../bus/commands/entry.ts";
 import type { CommandGenerator, RandomFault } from "../../bus/commands/random-fault.ts";
 import { COMMANDS } from "../../bus/commands/table.ts";
 import { clientIds, memberIds, startSettings } from "../../systems/contract/cluster.ts";
-import { TIMINGS } from "../../systems/contract/config.ts";
+import { timingOf } from "../../systems/contract/config.ts";
 
 export type FaultGenerator = CommandGenerator & { readonly name: string };
 
@@ -22,7 +22,7 @@ export function drawGenerator(rng: Rng, generators: readonly FaultGenerator[]): 
 }
 
 export function generatorContext(rng: Rng, config: RunConfig): RandomFault {
-  const { tick, electionTicks } = TIMINGS[config.timing];
+  const { tick, electionTicks } = timingOf(config);
   return {
     rng,
     members: memberIds(config),
@@ -34,6 +34,7 @@ export function generatorContext(rng: Rng, config: RunConfig): RandomFault {
     driftPpm: [-200_000, 200_000],
     jumpMax: 60,
     held: [],
+    stopped: [],
     spawned: [],
     removed: [],
     isOver: false,

@@ -32,13 +32,19 @@ export class Nemesis implements DynamicFaultSource {
   #phaseEnds: Micros;
   #requests = 0;
 
-  /** @param length when the last quiet phase begins */
-  constructor(rng: Rng, config: RunConfig, length: Micros) {
+  /**
+   * @param length when the last quiet phase begins
+   * @param own the system's own generators, which are all enabled
+   */
+  constructor(rng: Rng, config: RunConfig, length: Micros, own: readonly FaultGenerator[] = []) {
     this.#context = generatorContext(rng, config);
     const { election } = this.#context;
     this.#length = length;
     this.#excluded = config.system === "etcd" || config.lab !== undefined ? REGISTER_ONLY : [];
-    this.#generators = GENERATORS.filter(({ always }) => always ?? rng.below(2) === 0);
+    this.#generators = [
+      ...GENERATORS.filter(({ always, isOptIn }) => !isOptIn && (always ?? rng.below(2) === 0)),
+      ...own,
+    ];
     this.#faultEvery = Math.floor(election / (1 + rng.below(8)));
     this.#requestEvery = Math.floor(election / (1 + rng.below(12)));
     this.#nextRequest = rng.below(election);

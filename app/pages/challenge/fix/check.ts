@@ -7,9 +7,12 @@ import type { Pass } from "../../../views/report/pass.ts";
 import { refusalIn, specFor } from "../../failures/search.ts";
 import { refuseDriver } from "./refuse-driver.ts";
 
-export async function prepareRepair({ subject }: FixChallenge, repair: Repair): Promise<Prepared> {
-  if (typeof repair === "string" || "program" in subject) return refuseDriver(await prepareProgram(String(repair)));
-  return { spec: specFor({ seed: 1 }, labOfRepair(subject, repair)) };
+export async function prepareRepair({ subject, engine }: FixChallenge, repair: Repair): Promise<Prepared> {
+  const prepared =
+    typeof repair === "string" || "program" in subject
+      ? refuseDriver(await prepareProgram(String(repair)))
+      : { spec: specFor({ seed: 1 }, labOfRepair(subject, repair)) };
+  return "spec" in prepared && engine ? { ...prepared, spec: { ...prepared.spec, engine } } : prepared;
 }
 
 export function judgePass(challenge: FixChallenge, { plan, jobs, status }: Pass): Judgement | undefined {

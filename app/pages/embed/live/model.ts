@@ -66,7 +66,7 @@ export function terminalsPanelOf(
 
 /** The query or fragment that opens the embedded run on the site. */
 export function fullPagePath(options: EmbedOptions): string {
-  const named = ["story", "sandbox", "stack", "seed", "members", "timing", "rules", "services"] as const;
+  const named = ["story", "sandbox", "stack", "seed", "members", "timing", "timers", "rules", "services"] as const;
   const values = { ...options, stack: stackOf(options) };
   const query = named.flatMap((name) => (values[name] === undefined ? [] : `${name}=${values[name]}`)).join("&");
   return options.link?.replace(/^[^#]*#?/, "#") ?? `?${query || "sandbox"}`;

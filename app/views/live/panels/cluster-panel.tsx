@@ -88,7 +88,7 @@ function LiveSettings() {
   );
 }
 
-function without(config: RunConfig, field: "initialLogs" | "timerRule"): RunConfig {
+function without(config: RunConfig, field: "initialLogs" | "timerRule" | "timers"): RunConfig {
   const { [field]: _omitted, ...others } = config;
   return others;
 }
@@ -152,10 +152,16 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
       </div>
       <Select
         label={messages.clusterTiming}
-        value={config.timing}
-        options={PROFILES.map((profile) => ({ value: profile, text: text(`cluster.timing.${profile}`) }))}
+        value={config.timers ? "own" : config.timing}
+        options={[...(config.timers ? (["own"] as const) : []), ...PROFILES].map((profile) => ({
+          value: profile,
+          text: text(`cluster.timing.${profile}`),
+        }))}
         what={describeTiming(language, timingOf(config))}
-        onChange={(value) => set({ timing: PROFILES.find((profile) => profile === value) ?? config.timing })}
+        onChange={(value) => {
+          const timing = PROFILES.find((profile) => profile === value);
+          if (timing) setConfig((before) => ({ ...without(before, "timers"), timing }));
+        }}
       />
       {config.lab === undefined ? (
         <TimerRuleField

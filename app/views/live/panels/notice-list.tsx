@@ -149,6 +149,7 @@ function describeProblem(
       return messages.partlyLoaded(seconds(problem.loaded, 1), seconds(problem.of, 1));
     case "parameter":
       if (problem.name === "story") return messages.noStory(problem.value);
+      if (problem.name === "timers") return messages.badTimers(problem.value);
       if (problem.name === "lang") return messages.noLanguage(problem.value);
       return messages.parameter(problem.name, problem.value);
     case "link":

@@ -34,6 +34,8 @@ export const NOTICE_MESSAGES = defineMessages({
     noLanguage: (value: string) => `This page is not available in “${value}”, only in English and Simplified Chinese.`,
     skipped: "The story continues, but skips the steps that no longer apply:",
     skippedNoTrigger: (command: string) => `${command}: its trigger never occurs.`,
+    badTimers: (value: string) =>
+      `timers=${value} was ignored. Give the heartbeat interval and the election timeout in milliseconds, as in 500,5000. The election timeout must be from five heartbeat intervals to 50000.`,
     parameter: (name: string, value: string) =>
       `The URL parameter ${name}=${value} is not valid here, and was ignored.`,
     link: {
@@ -87,6 +89,8 @@ export const NOTICE_MESSAGES = defineMessages({
     noLanguage: (value) => `本页没有“${value}”语言的版本，只有英文和简体中文。`,
     skipped: "场景会继续，但会略过已经没有意义的步骤：",
     skippedNoTrigger: (command) => `${command}：它要等的时机不会出现了。`,
+    badTimers: (value) =>
+      `已忽略 timers=${value}。请以毫秒给出心跳间隔和选举超时，例如 500,5000。选举超时至少是心跳间隔的五倍，最多 50000。`,
     parameter: (name, value) => `地址中的 ${name}=${value} 在这里不可用，已忽略。`,
     link: {
       "not-a-link": "地址中的链接不是本页面生成的。",

@@ -25,8 +25,13 @@ class Sandbox {
   readonly run: Run;
   view: Mirror = EMPTY_MIRROR;
 
-  constructor(seed = SUBJECT_SPECS.etcd.seed, config: Partial<RunConfig> = {}) {
-    this.run = new Run({ seed, config: { ...SUBJECT_SPECS.etcd.config, ...config } }, [], 200, ALL_SYSTEMS);
+  constructor(seed = SUBJECT_SPECS.etcd.seed, config: Partial<RunConfig> = {}, engine?: number) {
+    this.run = new Run(
+      { seed, config: { ...SUBJECT_SPECS.etcd.config, ...config }, ...(engine && { engine }) },
+      [],
+      200,
+      ALL_SYSTEMS,
+    );
   }
 
   get etcd() {
@@ -76,7 +81,8 @@ describe("the example services", () => {
     await resumed.until(20);
     expect(resumed.run.hash).toBe(straight.run.hash);
     expect(resumed.etcd).toEqual(straight.etcd);
-    expect(straight.run.hash).toMatchInlineSnapshot(`"3706ca616d2c2255"`);
+    const stored = await new Sandbox(undefined, {}, 13).until(20);
+    expect(stored.run.hash).toMatchInlineSnapshot(`"3706ca616d2c2255"`);
   });
 
   it("register again after an isolation, and keep a changed setting after a restart", async () => {

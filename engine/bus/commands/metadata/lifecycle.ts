@@ -18,6 +18,14 @@ export const LIFECYCLE_METADATA = {
       "fault.crashed": ["crashed", "已宕机"],
     },
   },
+  stop: {
+    range: { process: processId() },
+    generators: { stop: { weight: 3, clusterOnly: true, isOptIn: true, commands: stopSome } },
+    // A member that is still stopping would otherwise exit after the last repair.
+    calm: ({ stopped }) =>
+      stopped.splice(0).flatMap((process) => (["crash", "restart"] as const).map((type) => ({ type, process }))),
+    strings: { "command.stop": ["Stop gracefully", "平滑停止"] },
+  },
   restart: {
     range: { process: processId() },
     phrases: { "restart MEMBER | reboot MEMBER | start MEMBER | bring back MEMBER": { type: "restart" } },
@@ -82,4 +90,10 @@ export const LIFECYCLE_METADATA = {
 function restartSome({ rng, members, clients }: RandomFault, sim: RandomFaultContext): readonly Command[] {
   const down = [...members, ...clients].filter((id) => isDown(sim.stateOf(id)));
   return down.length === 0 ? [] : [{ type: "restart", process: pick(rng, down) }];
+}
+
+function stopSome(fuzz: RandomFault): readonly Command[] {
+  const process = someMember(fuzz);
+  fuzz.stopped.push(process);
+  return [{ type: "stop", process }];
 }

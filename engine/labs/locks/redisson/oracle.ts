@@ -3,6 +3,7 @@
  * holder; the field's value, a re-entry count, is ignored. The fair lock also keeps its waiters in a Redis list.
  */
 import type { Micros } from "../../../base/units.ts";
+import type { ProcessId } from "../../../bus/command.ts";
 import type { TraceEvent } from "../../../bus/events.ts";
 import type { QueueEntry, Oracle } from "../../../systems/contract/oracle.ts";
 import { RedisOracle } from "../../../systems/redis/oracle.ts";
@@ -11,7 +12,7 @@ import { queueOf } from "./scripts.ts";
 
 class RedissonOracle extends RedisOracle {
   /** Tracks the list of waiters. The trace gives it as one comma-separated string, which may be truncated. */
-  readonly #list: Oracle;
+  readonly #list: RedisOracle;
 
   constructor(config: LabConfig) {
     super(config.lock, "value", serverIds(config));
@@ -25,6 +26,10 @@ class RedissonOracle extends RedisOracle {
       isHash ? { ...traced, event: { ...event, value: event.value.replace(/=\d+$/, "") } } : traced,
     );
     return this.#list.add(traced) || changed;
+  }
+
+  override onMemoryLost(server: ProcessId): boolean {
+    return [super.onMemoryLost(server), this.#list.onMemoryLost(server)].includes(true);
   }
 
   override queue(now: Micros): readonly QueueEntry[] {

@@ -33,4 +33,13 @@ export const RULES = engineRules({
 
   takesQuotaFlag: 10,
   takesForceNewCluster: 11,
+
+  /** The keep-alive stream requires a leader, and is reopened after every error. */
+  keepsAliveLikeClientv3: 14,
+  /** A leader whose Raft loop has stalled confirms its leadership before it renews or expires a lease. */
+  confirmsWhenStalled: 14,
+  /** The leader revokes an expired lease as root, so that leases also expire once authentication is on. */
+  expiresAsRoot: 14,
+  /** The refusal of a timer's flag says where the timers are set. */
+  explainsTimerFlags: 14,
 });

@@ -91,8 +91,8 @@ const INTRODUCED_IN = {
   noProgressAhead: ["3.4.38", "3.5.22", "3.6.2"],
 
   // ── leases ──
-  /** After a pause, the leader confirms its leadership before it expires leases. */
-  expiryVerified: ["3.4.31", "3.5.13"],
+  /** A leader that has not ticked lately confirms its leadership before it renews or expires leases. */
+  leadershipEnsured: ["3.4.31", "3.5.13"],
 
   // ── users ──
   /** Lease, member, alarm and status calls need an authenticated user, and compaction needs root. */

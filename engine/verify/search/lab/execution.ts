@@ -93,7 +93,7 @@ export class LabExecution {
     );
     this.simulation.injector.listener = onStateChange;
     this.simulation.injector.acceptsPermanent = true;
-    this.monitor = new LabMonitor(this.#lab, this.simulation.injector, from?.monitor);
+    this.monitor = new LabMonitor(this.#lab, this.simulation.injector, from?.monitor, spec.engine);
     this.recorder = recordsVisits ? new VisitRecorder(this.simulation.callIn, this.#lab.stepTime) : null;
   }
 

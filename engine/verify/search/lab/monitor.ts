@@ -58,11 +58,11 @@ export class LabMonitor {
   /** The last time that a client started, got the lock or finished. */
   #turnAt: Micros;
 
-  constructor(lab: LabConfig, injector: Injector, from?: MonitorCheckpoint) {
+  constructor(lab: LabConfig, injector: Injector, from?: MonitorCheckpoint, engine?: number) {
     this.#lab = lab;
     this.#increments = namesOf(lab.system).variables.increments;
     this.#injector = injector;
-    this.#fold = new LabFold(lab, from?.fold, { ...WHOLE_HISTORY, hasListings: false });
+    this.#fold = new LabFold(lab, from?.fold, { ...WHOLE_HISTORY, hasListings: false }, engine);
     const { progressBound, turnBound, medium } = timingOf(lab);
     this.#patience = medium;
     this.#bound = turnBound;

@@ -56,6 +56,8 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "server-no-machine": "这里没有 {address} 这台机器。对等地址是 http://n1:2380 到 http://n9:2380，每个地址一个成员。",
   "server-no-folder": "控制台里没有恢复出的目录 {folder}。加上 --name 可以让机器从自己的磁盘启动。",
   "server-damaged": "无法从 {folder} 启动成员：{why}。",
+  "server-timer":
+    "{flag} 对所有成员都相同，所以要在新的运行里设置：在“设置 › 集群”中选择时间参数，或打开 ?sandbox=etcd&timers=500,5000。",
   "server-flag": "这里不模拟 {flag}。请去掉它再启动成员。",
   "server-quota": "--quota-backend-bytes 的值应为整数字节数，而不是 {quota}。",
   "server-force":

@@ -5,7 +5,7 @@ import { clientModels, type Trouble } from "../../model/card-models.ts";
 import { marksAmong } from "../../model/follow.ts";
 import type { StackSystem } from "../../model/stack-model.ts";
 import { redisChain } from "./chains.ts";
-import { allWrites, keyOn, primaryOf } from "./facts.ts";
+import { allWrites, keyOn, primaryFault, primaryOf } from "./facts.ts";
 import { redisLanes } from "./lanes.ts";
 import { REDIS_PROGRAMS, redisTrouble } from "./programs.ts";
 import { redisSteps, redisToken } from "./step-text.ts";
@@ -15,7 +15,9 @@ export const redisStack: StackSystem = (view, language, options = {}) => {
   const { lang } = language;
   const { followed = null, isStepping = false, showsEveryWrite = isStepping } = options;
   const chain = redisChain(view, showsEveryWrite);
-  const key = keyOn(view, primaryOf(view));
+  // The only server has taken its key with it, unless the lock's queue says that it is on disk.
+  const isErased = view.memberIds.length === 1 && primaryFault(view) === "down" && view.lab?.queue.length === 0;
+  const key = isErased ? undefined : keyOn(view, primaryOf(view));
   const keys = key === undefined ? [] : [redisKey(view, key, lang)];
   const troubleOf = ({ client }: ClientRow): Trouble => redisTrouble(view, client, lang);
   return {

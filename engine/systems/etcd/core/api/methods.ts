@@ -77,4 +77,6 @@ export type ServerFrame =
    * HTTP/2's first frame from a server. The kernel accepts connections earlier, also for a paused or starting member.
    */
   | { readonly type: "settings" }
+  /** The member is stopping. Open calls go on, and new ones need another connection. */
+  | { readonly type: "goaway" }
   | { readonly type: "pong" };

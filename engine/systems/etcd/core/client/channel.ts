@@ -247,6 +247,7 @@ export class Channel {
   }
 
   take(): readonly ChannelOutcome[] {
+    this.#connections.closeDrained();
     const taken = this.#outcomes;
     if (taken.length > 0) this.#outcomes = [];
     return taken;
@@ -467,6 +468,7 @@ export class Channel {
 
   #onFrame(id: ConnectionId, frame: ServerFrame): void {
     if (frame.type === "settings") return this.#connections.onReady(id);
+    if (frame.type === "goaway") return this.#connections.onGoAway(id);
     const member = this.#connections.recordActivity(id);
     if (member === null || frame.type === "pong") return;
     const call = this.#byWire(frame.call);

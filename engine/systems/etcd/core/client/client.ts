@@ -42,7 +42,7 @@ export class EtcdClient {
   constructor(config: EtcdClientConfig, env: Env) {
     this.#channel = new Channel(config, env, rngFromState(saltedState(env.rng.state())));
     this.#watcher = new Watcher(this.#channel, env.out.emit);
-    this.#keeper = new LeaseKeeper(this.#channel, env.out.emit);
+    this.#keeper = new LeaseKeeper(this.#channel, env);
   }
 
   /** Monotonic time of the current input. */

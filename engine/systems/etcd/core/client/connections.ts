@@ -16,8 +16,8 @@ import { CONNECTION_LOST, PING_UNANSWERED } from "./policy.ts";
 
 interface Connection {
   readonly member: ProcessId;
-  /** `idle`: not requested yet. `back-off`: waiting to reconnect after a failure. */
-  readonly state: "idle" | "opening" | "ready" | "back-off";
+  /** `idle`: not requested yet. `back-off`: waiting to reconnect after a failure. `draining`: takes no new calls. */
+  readonly state: "idle" | "opening" | "ready" | "draining" | "back-off";
   readonly id: ConnectionId | null;
   /** When the dial times out, or the back-off ends. */
   readonly until: Micros | null;
@@ -161,6 +161,20 @@ export class Connections {
     if (this.#config.balance === "pick-first") this.#state.turn = Math.max(0, this.#config.endpoints.indexOf(member));
     this.#emit?.({ type: "connection-ready", member });
     this.#owner.onReadyChange(member, true);
+  }
+
+  onGoAway(id: ConnectionId): void {
+    const connection = this.#byId(id);
+    if (connection?.state !== "ready") return;
+    this.#state.members.set(connection.member, { ...connection, state: "draining" });
+    this.#owner.onReadyChange(connection.member, false);
+  }
+
+  /** Closes each draining connection whose last call has ended, which lets its member stop. */
+  closeDrained(): void {
+    for (const connection of this.#state.members.values())
+      if (connection.state === "draining" && !this.#owner.isUsed(connection.member))
+        this.#drop(connection, "closed", CONNECTION_LOST);
   }
 
   /** Records activity on a connection. Returns its member, or null if the connection has been dropped. */

@@ -4,19 +4,25 @@
  *
  * A lease counts as lost when a member reports TTL 0, or when no response arrives within the TTL on the client's own
  * clock, even if the lease still exists on the server.
+ *
+ * The stream requires a leader, so a member that has lost its leader ends it. After any error it is opened again, and
+ * the balancer may then pick another member.
  */
 import { MS, type Micros, SECOND } from "../../../../base/units.ts";
+import { predates } from "../../../../bus/engine-rules.ts";
+import type { Env } from "../../../../bus/process.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse } from "../api/messages.ts";
 import { create } from "../api/proto.ts";
 import type { EtcdError } from "../api/errors.ts";
+import { RULES } from "../engine-rules.ts";
 import type { Channel, ChannelOutcome, EtcdTicket } from "./channel.ts";
 import type { KeepAliveLoss, KeeperEvent } from "./events.ts";
 import { isHalt } from "./policy.ts";
 
 export type KeeperOutcome =
   | { readonly type: "kept-alive"; readonly lease: LeaseId; readonly response: LeaseKeepAliveResponse }
-  /** Renewal of the lease has stopped. `error` is set if the stream failed permanently. */
+  /** Renewal of the lease has stopped. `error` is set if the stream failed permanently, as before engine 14. */
   | {
       readonly type: "keep-alive-ended";
       readonly lease: LeaseId;
@@ -47,12 +53,14 @@ const RETRY_WAIT: Micros = 500 * MS;
 export class LeaseKeeper {
   readonly #channel: Channel;
   readonly #emit: ((event: KeeperEvent) => void) | null;
+  readonly #isLikeClientv3: boolean;
   #outcomes: KeeperOutcome[] = [];
   #state: State = { leases: new Map(), stream: null, reopenAt: null };
 
-  constructor(channel: Channel, emit: ((event: KeeperEvent) => void) | null) {
+  constructor(channel: Channel, env: Env) {
     this.#channel = channel;
-    this.#emit = emit;
+    this.#emit = env.out.emit;
+    this.#isLikeClientv3 = !predates(RULES.keepsAliveLikeClientv3, env);
   }
 
   keep(lease: LeaseId): void {
@@ -120,7 +128,7 @@ export class LeaseKeeper {
   #ensureStream(): void {
     const state = this.#state;
     if (state.stream !== null || state.reopenAt !== null || state.leases.size === 0) return;
-    state.stream = this.#channel.open("Lease/LeaseKeepAlive");
+    state.stream = this.#channel.open("Lease/LeaseKeepAlive", this.#isLikeClientv3 ? { requireLeader: true } : {});
   }
 
   #sendDue(): void {
@@ -154,7 +162,7 @@ export class LeaseKeeper {
   #onStreamError(error: EtcdError | null): void {
     const state = this.#state;
     state.stream = null;
-    if (error !== null && isHalt(error)) {
+    if (error !== null && !this.#isLikeClientv3 && isHalt(error)) {
       for (const { lease } of state.leases.values()) this.#lose(lease, "halted", error);
       return;
     }

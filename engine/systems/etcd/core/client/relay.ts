@@ -17,13 +17,13 @@ import { RULES } from "../engine-rules.ts";
 import { type Holdback, Holdbacks } from "./holdbacks.ts";
 import { CallFaults, type CallFaultsState } from "./call-faults.ts";
 
-export type RelayResponse = Exclude<ServerFrame, { readonly type: "pong" | "settings" }>;
+export type RelayResponse = Exclude<ServerFrame, { readonly type: "pong" | "settings" | "goaway" }>;
 
 /** `connection` is the ID assigned by the gateway. */
 export type RelayEvent = { readonly connection: number } & (
   | { readonly type: "outside-opened"; readonly member: ProcessId; readonly name: string }
   | { readonly type: "outside-agent"; readonly agent: string }
-  | { readonly type: "outside-pong" | "outside-closed" }
+  | { readonly type: "outside-pong" | "outside-goaway" | "outside-closed" }
   | { readonly type: "outside-reply-delayed" | "outside-reply-delivered" | "outside-isolated" | "outside-rejoined" }
   | { readonly type: "outside-asked"; readonly call: number; readonly method: AnyMethod; readonly body: object }
   | { readonly type: "outside-cancelled"; readonly call: number }
@@ -222,6 +222,7 @@ export class Relay implements Process {
   #onFrame(connection: number, frame: ServerFrame): void {
     if (this.#holdbacks.holdsReply(connection, frame)) return;
     if (frame.type === "pong" || frame.type === "settings") return this.#emit({ type: "outside-pong", connection });
+    if (frame.type === "goaway") return this.#emit({ type: "outside-goaway", connection });
     const calls = this.#connections.get(connection);
     const call = calls?.get(frame.call);
     if (call === undefined) return;

@@ -201,6 +201,10 @@ export class Lessor implements LeaseBindings {
     return true;
   }
 
+  hasExpired(now: Micros): boolean {
+    return [...(this.#expiresAt?.values() ?? [])].some((end) => end <= now);
+  }
+
   /** Queues the expired leases and returns those to revoke now. `takeMore` returns the rest. */
   takeExpired(now: Micros, retryAfter: Micros): readonly LeaseId[] {
     const waiting = new Set(this.#expired);

@@ -14,6 +14,13 @@ export interface EtcdMemberConfig {
   readonly release: EtcdRelease;
   /** The minimum election timeout, from which many of etcd's other timeouts are derived. */
   readonly electionTimeout: Micros;
+  /** etcd's heartbeat interval. With a timing profile it is a tenth of the election timeout, as by default in etcd. */
+  readonly tick: Micros;
+  /**
+   * The length of a second in etcd's fixed waits. A timing profile shrinks them with its election timeout, so that a
+   * fast cluster stays in proportion. With free timers, they are etcd's own.
+   */
+  readonly second: Micros;
   readonly quotaBytes: number;
   readonly maxRequestBytes: number;
   readonly maxTxnOps: number;
@@ -31,19 +38,19 @@ export interface EtcdMemberConfig {
   readonly names: Readonly<Record<string, { readonly name: string; readonly clientUrls: readonly string[] }>>;
 }
 
-/** etcd uses 5 s plus twice the election timeout. Here the 5 s scale with the election timeout too. */
-export function requestTimeout({ electionTimeout }: EtcdMemberConfig): Micros {
-  return 7 * electionTimeout;
+/** etcd's ReqTimeout. */
+export function requestTimeout({ second, electionTimeout }: EtcdMemberConfig): Micros {
+  return 5 * second + 2 * electionTimeout;
 }
 
-/** etcd's PeerDialTimeout is 1 s plus the election timeout. It is scaled like `requestTimeout`. */
-export function dialTimeout({ electionTimeout }: EtcdMemberConfig): Micros {
-  return 2 * electionTimeout;
+/** etcd's PeerDialTimeout. */
+export function dialTimeout({ second, electionTimeout }: EtcdMemberConfig): Micros {
+  return second + electionTimeout;
 }
 
-/** etcd sleeps 50 ms between attempts to reach the leader, with an election timeout of 1 s. */
-export function forwardRetryInterval({ electionTimeout }: EtcdMemberConfig): Micros {
-  return Math.ceil(electionTimeout / 20);
+/** etcd sleeps 50 ms between attempts to reach the leader. */
+export function forwardRetryInterval({ second }: EtcdMemberConfig): Micros {
+  return Math.ceil(second / 20);
 }
 
 /** The minimum lease TTL, in seconds: 1.5 election timeouts, rounded up. */

@@ -5,17 +5,19 @@
 import { mixString } from "../../../../base/hash.ts";
 import { predates } from "../../../../bus/engine-rules.ts";
 import type { Stamp } from "../../../../bus/process.ts";
-import type { EtcdError } from "../api/errors.ts";
+import { CODES, type EtcdError } from "../api/errors.ts";
 import { id64, type LeaseId } from "../api/ids.ts";
 import * as m from "../api/messages.ts";
 import type { GrpcMetadata } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { RULES } from "../engine-rules.ts";
 import type { CallId } from "../events.ts";
+import { requestTimeout } from "./config.ts";
 import { type Caller, isFailure, type IsGone, type MemberCore, nameOf } from "./core.ts";
 import { checkAccess } from "./guards.ts";
 import type { LeaseService } from "./leases.ts";
 import type { LeaseQuestion, LeaseReply } from "./peer-messages.ts";
+import type { Reads } from "./reads.ts";
 
 /** A renewal that has arrived on a stream whose previous renewal is still unanswered. */
 interface Queued {
@@ -29,19 +31,28 @@ export interface LeaseCallsCheckpoint {
   readonly questions: readonly (readonly [number, Caller])[];
 }
 
+const NOT_PRIMARY: EtcdError = { code: CODES.Unknown, message: "not a primary lessor" };
+
 export class LeaseCalls {
   readonly #core: MemberCore;
   readonly #leases: LeaseService;
+  readonly #reads: Reads;
   /** Sends one response on a stream. */
   readonly #message: (caller: Caller, response: object) => void;
   /** Callers waiting for the leader (keep-alive streams and TimeToLive calls), keyed by `LeaseService`'s serial. */
   readonly #questions = new Map<number, Caller>();
-  /** Renewals queued per stream while it waits for the leader. etcd handles a stream's renewals one at a time. */
+  /** Renewals queued per stream while it waits for the leader or a read. etcd handles a stream's renewals one at a time. */
   readonly #queues = new Map<CallId | null, Queued[]>();
 
-  constructor(core: MemberCore, leases: LeaseService, message: (caller: Caller, response: object) => void) {
+  constructor(
+    core: MemberCore,
+    leases: LeaseService,
+    reads: Reads,
+    message: (caller: Caller, response: object) => void,
+  ) {
     this.#core = core;
     this.#leases = leases;
+    this.#reads = reads;
     this.#message = message;
   }
 
@@ -73,6 +84,16 @@ export class LeaseCalls {
     if (reply.type !== "failed") this.#askInOrder(queue, stamp);
   }
 
+  /** The read that a renewal waited for has ended. Without leadership the stream fails, so the client can go elsewhere. */
+  onConfirmed(caller: Caller, problem: EtcdError | null, stamp: Stamp): void {
+    const core = this.#core;
+    const [first, ...rest] = this.#queues.get(nameOf(caller)) ?? [];
+    this.#queues.delete(nameOf(caller));
+    if (first === undefined) return;
+    if (problem !== null || core.leader !== core.host.id) core.answer(caller, NOT_PRIMARY, stamp);
+    else if (this.#askLeader(first, rest, stamp)) this.#askInOrder(rest, stamp);
+  }
+
   list(caller: Caller, metadata: GrpcMetadata, stamp: Stamp): void {
     const { lessor, rules } = this.#core.state;
     const refused = rules.anonymousRefused ? this.#checkReadPermission(metadata, lessor.ids()) : null;
@@ -88,6 +109,8 @@ export class LeaseCalls {
       this.#queues.delete(nameOf(caller));
       this.#leases.forget(serial);
     }
+    for (const [name, [first]] of this.#queues)
+      if (first !== undefined && isGone(first.caller)) this.#queues.delete(name);
   }
 
   checkpoint(): LeaseCallsCheckpoint {
@@ -101,21 +124,35 @@ export class LeaseCalls {
 
   /** Answers one caller's requests in order, stopping at the first that fails or must wait. */
   #askInOrder(queue: Queued[], stamp: Stamp): void {
-    const core = this.#core;
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      const { caller, metadata, question } = next;
-      const isStream = question.type === "renew" && !predates(RULES.usesForwarder, core);
-      const refused = this.#checkPermission(metadata, question);
-      // etcd checks a renewal's permissions only once it knows a leader.
-      if (refused !== null && !(isStream && core.leader === null)) return core.answer(caller, refused, stamp);
-      const reply = this.#leases.ask(question, stamp, refused);
-      if (typeof reply === "number") {
-        this.#questions.set(reply, caller);
-        if (isStream) this.#queues.set(nameOf(caller), queue);
-        return;
+      const { caller, question } = next;
+      // A follower's request is renewed without this check, so only the leader's own clients wait for its disk.
+      if (question.type === "renew" && this.#leases.isInDoubt) {
+        this.#queues.set(nameOf(caller), [next, ...queue]);
+        return this.#reads.add({ caller, deadline: stamp.awake + requestTimeout(this.#core.config) }, stamp);
       }
-      this.#reply(caller, reply, stamp);
+      if (!this.#askLeader(next, queue, stamp)) return;
     }
+  }
+
+  /** @returns whether the request has succeeded at once. If it waits, so does the `rest` of its stream */
+  #askLeader({ caller, metadata, question }: Queued, rest: Queued[], stamp: Stamp): boolean {
+    const core = this.#core;
+    const isStream = question.type === "renew" && !predates(RULES.usesForwarder, core);
+    const refused = this.#checkPermission(metadata, question);
+    // etcd checks a renewal's permissions only once it knows a leader.
+    if (refused !== null && !(isStream && core.leader === null)) {
+      core.answer(caller, refused, stamp);
+      return false;
+    }
+    const reply = this.#leases.ask(question, stamp, refused);
+    if (typeof reply !== "number") {
+      this.#reply(caller, reply, stamp);
+      return true;
+    }
+    this.#questions.set(reply, caller);
+    if (isStream) this.#queues.set(nameOf(caller), rest);
+    return false;
   }
 
   /** Renewing a lease needs write permission for its keys, and listing them needs read permission. */

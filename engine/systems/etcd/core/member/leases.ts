@@ -3,7 +3,9 @@
  * follower forwards renewals and TTL queries to it (`forwarder.ts`).
  *
  * Expiry uses the monotonic clock, which, like Go's, keeps running during a pause. So a leader that resumes can find
- * its leases expired. Since 3.5.13 it first confirms that it is still the leader.
+ * its leases expired. Since 3.5.13 it first confirms that it is still the leader (ensureLeadership in server.go). A
+ * leader that waits for its disk does so too, and also before a renewal. After a pause, the ticker is usually quicker
+ * than a renewal, which then needs no confirmation.
  */
 import type { Micros } from "../../../../base/units.ts";
 import type { NodeId } from "../../../../raft/types.ts";
@@ -13,6 +15,7 @@ import type { Stamp } from "../../../../bus/process.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type { LeaseId } from "../api/ids.ts";
 import { LeaseTimeToLiveResponse, LeaseCheckpoint, type InternalRaftRequest } from "../api/messages.ts";
+import { type GrpcMetadata, PROBE_TOKEN } from "../api/methods.ts";
 import { create } from "../api/proto.ts";
 import { RULES } from "../engine-rules.ts";
 import { EXPIRY_CHECK_INTERVAL } from "../lease/lessor.ts";
@@ -41,6 +44,10 @@ interface Waiting {
   readonly serial: number;
   readonly lease: LeaseId;
 }
+
+/** A member counts as active for this many heartbeat intervals after its last tick (etcd's isActive). */
+const ACTIVE_TICKS = 3;
+const AS_ROOT: GrpcMetadata = { token: PROBE_TOKEN, hasLeader: false };
 
 export class LeaseService {
   readonly #core: MemberCore;
@@ -79,7 +86,7 @@ export class LeaseService {
     if (!leads) {
       // etcd's expiry loop races with the leadership change. Before 3.5.13 a resumed leader finds the leases expired,
       // and its revocations are forwarded to the new leader, which has renewed them.
-      if (this.#wasPaused(stamp) && !state.rules.expiryVerified) this.#expireLeases(stamp);
+      if (this.#wasPaused(stamp) && !state.rules.leadershipEnsured) this.#expireLeases(stamp);
       state.lessor.demote();
       timers.expiry = null;
       // The next leader may extend these leases.
@@ -98,13 +105,22 @@ export class LeaseService {
   onTimer(stamp: Stamp): void {
     if (!this.#isLeader) return;
     this.#core.timers.expiry = stamp.awake + EXPIRY_CHECK_INTERVAL;
-    if (this.#wasPaused(stamp) && this.#core.state.rules.expiryVerified) return this.#verify(stamp);
+    if (this.#wasPaused(stamp) && this.#core.state.rules.leadershipEnsured) return this.#verify(stamp);
+    if (this.isInDoubt && this.#core.state.lessor.hasExpired(stamp.mono)) return this.#verify(stamp);
     this.#expireLeases(stamp);
+  }
+
+  /** Whether this member leads as far as it knows, but waits for its disk, and may have been deposed meanwhile. */
+  get isInDoubt(): boolean {
+    const core = this.#core;
+    if (!this.#isLeader || !core.state.rules.leadershipEnsured || predates(RULES.confirmsWhenStalled, core))
+      return false;
+    return core.host.isStalledFor(ACTIVE_TICKS);
   }
 
   /** Whether this member was paused for more than three ticks since leadership was last confirmed. */
   #wasPaused({ mono, awake }: Stamp): boolean {
-    return mono - awake - this.#paused > (3 * this.#core.config.electionTimeout) / 10;
+    return mono - awake - this.#paused > ACTIVE_TICKS * this.#core.config.tick;
   }
 
   /** Called when leadership has been confirmed. */
@@ -225,9 +241,10 @@ export class LeaseService {
   }
 
   #revoke(leases: readonly LeaseId[], stamp: Stamp): void {
+    const metadata = predates(RULES.expiresAsRoot, this.#core) ? NO_METADATA : AS_ROOT;
     for (const id of leases) {
       this.#core.emit?.({ type: "etcd-lease-expired", lease: id });
-      this.#core.call(NOBODY, "Lease/LeaseRevoke", NO_METADATA, { id }, stamp);
+      this.#core.call(NOBODY, "Lease/LeaseRevoke", metadata, { id }, stamp);
     }
   }
 

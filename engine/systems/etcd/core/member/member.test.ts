@@ -22,6 +22,8 @@ class Bench {
   readonly member = new EtcdMember({
     release: NEWEST,
     electionTimeout: 1 * SECOND,
+    tick: SECOND / 10,
+    second: SECOND,
     quotaBytes: DEFAULT_QUOTA_BYTES,
     maxRequestBytes: MAX_REQUEST_BYTES,
     maxTxnOps: MAX_TXN_OPS,

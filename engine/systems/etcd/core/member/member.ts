@@ -6,6 +6,7 @@
  *     calls         routes unary calls to proposals (the log) or reads (ReadIndex)
  *     watches, leases, lease-calls, members, maintenance, routines   the services
  *     forwarder, peer-check   connections to other members, outside Raft
+ *     shutdown      the graceful stop
  *     record        trace events about the store
  */
 import { present } from "../../../../base/assert.ts";
@@ -19,8 +20,8 @@ import type { PeerStatus } from "../../../../raft/peer.ts";
 import type { ConfState, NodeId } from "../../../../raft/types.ts";
 import type { LogCommand } from "../../../../replica/command.ts";
 import { Deduplicator } from "../../../../replica/deduplicator.ts";
-import type { AppliedEntry, Service, ServiceHost, ServiceTicket } from "../../../../replica/service.ts";
-import type { CommandOf, ProcessId } from "../../../../bus/command.ts";
+import type { AppliedEntry, Service, ServiceCommand, ServiceHost, ServiceTicket } from "../../../../replica/service.ts";
+import type { ProcessId } from "../../../../bus/command.ts";
 import { predates } from "../../../../bus/engine-rules.ts";
 import type { LaunchFlags } from "../../../../bus/launch.ts";
 import type { ConnectionId, Env, Stamp } from "../../../../bus/process.ts";
@@ -60,6 +61,7 @@ import { emitApplied, emitMetrics, emitRestored, type StoreMetrics } from "./rec
 import { labelOf, readRequest } from "./requests.ts";
 import { withResponseHeader } from "./responses.ts";
 import { Routines } from "./routines.ts";
+import { Shutdown } from "./shutdown.ts";
 import { Streams } from "./streams.ts";
 import { TokenExpiry } from "./tokens.ts";
 import { WatchService } from "./watches.ts";
@@ -97,6 +99,7 @@ export class EtcdMember implements Service, MemberCore {
   readonly #maintenance: Maintenance;
   readonly #routines: Routines;
   readonly #tokens: TokenExpiry;
+  readonly #shutdown: Shutdown;
 
   constructor(config: EtcdMemberConfig, { engine }: Pick<Env, "engine"> = {}) {
     this.config = config;
@@ -107,7 +110,10 @@ export class EtcdMember implements Service, MemberCore {
     const message = (caller: Caller, response: object): void => this.#streams.message(caller, response);
     this.#proposals = new Proposals(this);
     this.#tokens = new TokenExpiry(this);
-    this.#reads = new Reads(this, (reader, problem, stamp) => this.#calls.onReadIndexDone(reader, problem, stamp));
+    this.#reads = new Reads(this, (reader, problem, stamp) => {
+      if ("method" in reader) this.#calls.onReadIndexDone(reader, problem, stamp);
+      else this.#leaseCalls.onConfirmed(reader.caller, problem, stamp);
+    });
     this.#watches = new WatchService(this, (owner, response, stamp) => {
       if (owner.type === "client") this.#streams.deliver(owner, response);
       else this.#routines.onWatchResponse(owner.id, response, stamp);
@@ -120,7 +126,7 @@ export class EtcdMember implements Service, MemberCore {
       (stamp) => this.#confirmLeadership(stamp),
       (serial, reply, stamp) => this.#leaseCalls.onReply(serial, reply, stamp),
     );
-    this.#leaseCalls = new LeaseCalls(this, this.#leases, message);
+    this.#leaseCalls = new LeaseCalls(this, this.#leases, this.#reads, message);
     this.#members = new ClusterService(this, this.#proposals, this.#forwarder);
     this.#maintenance = new Maintenance(this);
     this.#routines = new Routines(this, this.#watches, this.#leases, message, (caller) => this.#streams.finish(caller));
@@ -136,6 +142,7 @@ export class EtcdMember implements Service, MemberCore {
         this.#routines.abandon(isGone, stamp);
       },
     });
+    this.#shutdown = new Shutdown(this, this.#streams);
     this.#calls = new CallRouter(this, {
       proposals: this.#proposals,
       reads: this.#reads,
@@ -256,6 +263,7 @@ export class EtcdMember implements Service, MemberCore {
   onConnect(connection: ConnectionId, stamp: Stamp): void {
     this.#forwarder.onConnect(connection);
     this.#members.onConnect(connection, stamp);
+    this.#shutdown.onConnect(connection, stamp);
     this.#settle();
   }
 
@@ -263,6 +271,7 @@ export class EtcdMember implements Service, MemberCore {
     this.#forwarder.onClose(connection, stamp);
     this.#members.onClose(connection, stamp);
     this.#streams.onClose(connection);
+    this.#shutdown.onClose(connection, stamp);
     this.#settle();
   }
 
@@ -360,8 +369,9 @@ export class EtcdMember implements Service, MemberCore {
   }
 
   /** A compaction is the member's own proposal, as with etcd's automatic compaction, so it needs no credentials. */
-  onCommand(command: CommandOf<"expire-lease"> | CommandOf<"compact">, stamp: Stamp): void {
+  onCommand(command: ServiceCommand, stamp: Stamp): void {
     if (command.type === "expire-lease") this.#leases.expireNow(command.lease as LeaseId, stamp);
+    else if (command.type === "stop") this.#shutdown.begin(stamp);
     else {
       const request = create(m.CompactionRequest, { revision: this.state.mvcc.revision });
       this.#proposals.call(NOBODY, "KV/Compact", NO_METADATA, request, stamp);
@@ -428,6 +438,7 @@ export class EtcdMember implements Service, MemberCore {
       maintenance: this.#maintenance.checkpoint(),
       routines: this.#routines.checkpoint(),
       tokens: this.#tokens.checkpoint(),
+      shutdown: this.#shutdown.checkpoint(),
     };
   }
 
@@ -456,6 +467,7 @@ export class EtcdMember implements Service, MemberCore {
     this.#maintenance.resume(saved.maintenance);
     this.#routines.resume(saved.routines);
     this.#tokens.resume(saved.tokens);
+    this.#shutdown.resume(saved.shutdown);
   }
 
   // ── internals ──
@@ -512,7 +524,7 @@ export class EtcdMember implements Service, MemberCore {
 
   /** Fails the requests that have timed out. */
   #expire(stamp: Stamp): void {
-    const parts = [this.#proposals, this.#maintenance, this.#members];
+    const parts = [this.#proposals, this.#maintenance, this.#members, this.#shutdown];
     for (const part of parts) part.expire(stamp);
     this.#members.publish(stamp);
     for (const part of parts) this.timers.requests = earlierTime(this.timers.requests, part.nextDeadline());

@@ -20,8 +20,11 @@ export interface LinearizableRead {
   readonly body: object;
 }
 
+/** A lease's renewal waits only for the confirmation, and no longer than its own deadline. */
+export type Reader = LinearizableRead | { readonly caller: Caller; readonly deadline: Micros };
+
 interface Round {
-  readonly readers: readonly LinearizableRead[];
+  readonly readers: readonly Reader[];
   /** Null while there is no leader to ask. */
   readonly ticket: ServiceTicket | null;
   readonly deadline: Micros;
@@ -29,22 +32,22 @@ interface Round {
 
 export interface ReadsCheckpoint {
   readonly round: Round | null;
-  readonly next: readonly LinearizableRead[];
+  readonly next: readonly Reader[];
 }
 
 export class Reads {
   readonly #core: MemberCore;
   /** Executes a waiting read, or fails it with `problem`. */
-  readonly #done: (reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp) => void;
+  readonly #done: (reader: Reader, problem: EtcdError | null, stamp: Stamp) => void;
   #round: Round | null = null;
-  #next: LinearizableRead[] = [];
+  #next: Reader[] = [];
 
-  constructor(core: MemberCore, done: (reader: LinearizableRead, problem: EtcdError | null, stamp: Stamp) => void) {
+  constructor(core: MemberCore, done: (reader: Reader, problem: EtcdError | null, stamp: Stamp) => void) {
     this.#core = core;
     this.#done = done;
   }
 
-  add(reader: LinearizableRead, stamp: Stamp): void {
+  add(reader: Reader, stamp: Stamp): void {
     this.#next.push(reader);
     if (this.#round === null) this.#begin(stamp);
   }
@@ -70,6 +73,11 @@ export class Reads {
   }
 
   onTimer(stamp: Stamp): void {
+    const late = [...(this.#round?.readers ?? []), ...this.#next].filter(
+      (reader) => "deadline" in reader && reader.deadline <= stamp.awake,
+    );
+    this.drop((caller) => late.some((reader) => reader.caller === caller));
+    for (const reader of late) this.#done(reader, etcdError("Timeout"), stamp);
     const round = this.#round;
     if (round === null) return;
     if (stamp.awake >= round.deadline) return this.#end(etcdError("Timeout"), stamp);
@@ -102,7 +110,7 @@ export class Reads {
   }
 
   #retryAt({ awake }: Stamp, config: MemberCore["config"]): Micros {
-    const again = awake + Math.ceil(config.electionTimeout / 2);
+    const again = awake + Math.ceil(config.second / 2);
     return Math.min(again, this.#round?.deadline ?? again);
   }
 

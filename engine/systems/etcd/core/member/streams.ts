@@ -9,6 +9,7 @@
 import type { ProcessId } from "../../../../bus/command.ts";
 import { predates } from "../../../../bus/engine-rules.ts";
 import type { ConnectionId, Stamp } from "../../../../bus/process.ts";
+import type { NodeId } from "../../../../raft/types.ts";
 import { checkRange } from "../api/check.ts";
 import { type EtcdError, etcdError } from "../api/errors.ts";
 import type * as m from "../api/messages.ts";
@@ -35,6 +36,7 @@ type Backlog = (readonly [ConnectionId, ClientFrame])[];
 
 export interface StreamsCheckpoint {
   readonly backlog: Readonly<Backlog> | null;
+  readonly isDraining: boolean;
   readonly connections: readonly (readonly [ConnectionId, ProcessId])[];
   readonly streams: readonly (readonly [string, Stream])[];
 }
@@ -57,6 +59,7 @@ export class Streams {
   readonly #streams = new Map<string, Stream>();
   /** Frames received before the member started serving. Null once it serves. */
   #backlog: Backlog | null;
+  #isDraining = false;
 
   constructor(core: MemberCore, services: StreamServices) {
     this.#core = core;
@@ -78,9 +81,28 @@ export class Streams {
   }
 
   onAccept(connection: ConnectionId, from: ProcessId): void {
+    if (this.#isDraining && !this.#isPeer(from)) return this.#core.host.close(connection);
     this.#connections.set(connection, from);
     if (this.#backlog === null && !predates(RULES.sendsFirstFrame, this.#core))
       this.#transmit(connection, { type: "settings" });
+  }
+
+  get hasClients(): boolean {
+    return this.#clientConnections().length > 0;
+  }
+
+  /** Refuses new clients, and asks the others to start no more calls. Each disconnects once its calls have ended. */
+  drain(): void {
+    this.#isDraining = true;
+    if (!this.isServing) return this.closeClients();
+    for (const connection of this.#clientConnections()) this.#transmit(connection, { type: "goaway" });
+  }
+
+  closeClients(): void {
+    for (const connection of this.#clientConnections()) {
+      this.#core.host.close(connection);
+      this.onClose(connection);
+    }
   }
 
   /** The process that opened a connection to this member. */
@@ -191,18 +213,29 @@ export class Streams {
   checkpoint(): StreamsCheckpoint {
     return {
       backlog: this.#backlog && [...this.#backlog],
+      isDraining: this.#isDraining,
       connections: [...this.#connections],
       streams: [...this.#streams],
     };
   }
 
-  resume({ backlog, connections, streams }: StreamsCheckpoint): void {
+  resume({ backlog, isDraining, connections, streams }: StreamsCheckpoint): void {
+    this.#isDraining = isDraining;
     this.#backlog = backlog && [...backlog];
     for (const [connection, client] of connections) this.#connections.set(connection, client);
     for (const [id, stream] of streams) this.#streams.set(id, stream);
   }
 
   // ── internals ──
+
+  /** A real member has a second port for its peers, which stays open while it stops. */
+  #isPeer(from: ProcessId): boolean {
+    return this.#core.state.membership.byNode(from as string as NodeId) !== null;
+  }
+
+  #clientConnections(): ConnectionId[] {
+    return [...this.#connections].flatMap(([connection, from]) => (this.#isPeer(from) ? [] : connection));
+  }
 
   #open(connection: ConnectionId, { call, method, ...frame }: ClientFrame & { type: "open" }, stamp: Stamp): void {
     const core = this.#core;

@@ -36,6 +36,7 @@ export function isServer(word: string): boolean {
 }
 
 const FORCE_FLAG = "force-new-cluster";
+const TIMER_FLAGS: ReadonlySet<string | undefined> = new Set(["heartbeat-interval", "election-timeout"]);
 const QUOTA_FLAG = "quota-backend-bytes";
 
 export function startOf(args: readonly string[], context: StartContext): Start {
@@ -50,7 +51,8 @@ export function startOf(args: readonly string[], context: StartContext): Start {
   const isAccepted = (flag: string): boolean =>
     ACCEPTED_FLAGS.test(flag) || flag === FORCE_FLAG || (takesQuota && flag === QUOTA_FLAG);
   const other = [...flags.keys()].find((flag) => !isAccepted(flag));
-  if (other !== undefined) return refused("server-flag", { flag: `--${other}` });
+  const isTimer = TIMER_FLAGS.has(other) && !predates(RULES.explainsTimerFlags, context);
+  if (other !== undefined) return refused(isTimer ? "server-timer" : "server-flag", { flag: `--${other}` });
   const quota = takesQuota ? given(QUOTA_FLAG) : undefined;
   if (quota !== undefined && !/^-?\d{1,15}$/.test(quota)) return refused("server-quota", { quota });
   const start = startFrom(given, flags.has("data-dir") ? "server-no-folder" : "server-usage", context);

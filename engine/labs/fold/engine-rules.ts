@@ -1,0 +1,7 @@
+/** Each rule by which a lab's facts are derived that has changed, with the first engine that has it. */
+import { engineRules } from "../../bus/engine-rules.ts";
+
+export const RULES = engineRules({
+  /** A lock that only a server's memory had ends with that server's crash, and not with its restart. */
+  losesLockInCrash: 14,
+});
