@@ -201,10 +201,10 @@ export class Run implements DebugTarget {
     return null;
   }
 
-  /** Schedules future commands. Call it directly after `command`. */
+  /** Replaces the commands that lie ahead. */
   plan(commands: readonly Recorded[]): void {
-    assert(this.#live.done === this.#commands.length, "no recorded commands may be pending");
-    this.#commands.push(...commands);
+    assert(comparePositions(this.position, this.#head) >= 0, "only the head has a future to plan");
+    this.#commands.splice(this.#live.done, NO_LIMIT, ...commands);
     this.#planned = this.#commands;
   }
 
