@@ -256,6 +256,12 @@ describe("a graceful stop", () => {
     expect([faultCommands(test), test.run.state.leader]).toEqual([["stop"], before]);
   });
 
+  it("is not injected again while the member is stopping", async () => {
+    const test = await headless("at 1s, stop n1 gracefully for 1s\nat 2s, stop n1 gracefully for 1s");
+    await test.pass(3_000);
+    expect(faultCommands(test)).toEqual(["stop"]);
+  });
+
   it("goes ahead when the transfer times out", async () => {
     const test = await headless("at 1s, stop the leader gracefully\nat 1s, pause the followers");
     const before = test.run.state.leader ?? "";

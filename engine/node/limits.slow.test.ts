@@ -52,7 +52,7 @@ it("explore passes the limits on to its reruns, and names the flag of a wrong on
 it("refuses timers outside etcd's limits, and gives the others to the run", async () => {
   const start = (...flags: string[]) => startEtcd(optionsOf(readCommandLine(flags).flags));
   await expect(start("--heartbeat-interval=500")).rejects.toThrow(
-    /The election timeout is 1000, .* from 2500 .* to 50000/,
+    /The default election timeout is 1000, .* from 2500 .* to 50000/,
   );
   const etcd = await start("--heartbeat-interval=50", "--election-timeout=250");
   expect((await etcd.stop()).runFile()).toMatch(/"timers": ?\{\s*"heartbeatMs": ?50,\s*"electionMs": ?250\s*\}/);

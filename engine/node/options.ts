@@ -30,8 +30,8 @@ const Options = v.strictObject(
       v.message(integer(1, REQUEST_BYTES_MAX), `The request limit must be 1 to ${REQUEST_BYTES_MAX} bytes.`),
     ),
     maxTxnOps: v.optional(v.message(integer(1), "The limit on a transaction's operations must be a positive integer.")),
-    heartbeatInterval: v.optional(v.number("The heartbeat interval must be a number of milliseconds.")),
-    electionTimeout: v.optional(v.number("The election timeout must be a number of milliseconds.")),
+    heartbeatInterval: v.optional(v.number("The heartbeat interval must be a whole number of milliseconds.")),
+    electionTimeout: v.optional(v.number("The election timeout must be a whole number of milliseconds.")),
     faults: v.optional(v.string("faults must be a string with the text of a fault file."), ""),
     tls: v.optional(
       v.message(v.strictObject({ cert: v.string(), key: v.string() }), "tls must be { cert, key }, as PEM text."),
@@ -62,7 +62,10 @@ export function checkOptions(given: EtcdOptions) {
 function timersOf({ heartbeatInterval, electionTimeout }: v.InferOutput<typeof Options>): FreeTimers | undefined {
   if (heartbeatInterval === undefined && electionTimeout === undefined) return undefined;
   const timers = { heartbeatMs: heartbeatInterval ?? 100, electionMs: electionTimeout ?? 1_000 };
-  const problem = timersProblem(timers, { heartbeatMs: "The heartbeat interval", electionMs: "The election timeout" });
+  const problem = timersProblem(timers, {
+    heartbeatMs: "The heartbeat interval",
+    electionMs: electionTimeout === undefined ? "The default election timeout" : "The election timeout",
+  });
   if (problem !== null) throw new UsageError(`${problem}.`);
   return timers;
 }

@@ -63,3 +63,11 @@ it.each([
   );
   expect(parts.map((one) => one?.lab?.fields.held?.at(-1)?.to)).toEqual([null, 6 * SECOND]);
 });
+
+it("a hold of Redlock ends when its keys expire on paused servers", async () => {
+  const lab = labOf("redlock", "published", [who(0)], { work: 5 * SECOND, ttl: 10 * SECOND }, { servers: 5 });
+  const pauses = [N1, N2, N3].map((process) => ({ type: "pause", process }) as const);
+  const [stored, today] = await partsAfter(labRunConfig(lab), 20, ...pauses);
+  expect(stored?.lab?.fields.held?.at(-1)?.to).toBeNull();
+  expect(today?.lab?.fields.held?.at(-1)?.to).toBeCloseTo(15 * SECOND, -5);
+});

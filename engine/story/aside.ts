@@ -2,7 +2,7 @@ import type { Micros } from "../base/units.ts";
 import type { StoryScene } from "./story.ts";
 
 /** A scene that is generated from the run. */
-export interface Aside extends Pick<StoryScene, "title" | "text" | "claims" | "show" | "pace"> {
+export interface Aside extends Pick<StoryScene, "title" | "text" | "claims" | "show" | "pace" | "dimsRaft"> {
   readonly at: Micros;
 }
 

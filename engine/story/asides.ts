@@ -42,7 +42,11 @@ export function withAsides(replay: Replay): Replay {
   const asides = {
     ofActions: replay.userActions.map((action) => asidesOf(action, replay)),
     ofLock: ofLock.flatMap((event) => asideOf(withoutIdleToken(event, replay), replay, "lock") ?? []),
-    ofRequests: ofRequests.flatMap((event) => asideOf(onceShown(event, replay), replay, "servers") ?? []),
+    ofRequests: ofRequests.flatMap((event) => {
+      const aside = asideOf(onceShown(event, replay), replay, "servers");
+      // An answer is read in the console, which a small picture shows only in place of the logs.
+      return aside === null ? [] : { ...aside, ...(event.what.startsWith("call-told") && { dimsRaft: true as const }) };
+    }),
   };
   return { ...replay, asides };
 }

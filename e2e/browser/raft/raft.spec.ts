@@ -108,7 +108,7 @@ test.describe("at Auto", () => {
       "a timer runs out",
       "n5 asks for votes",
       "waiting for votes",
-      "n5 leads, and commits a no-op",
+      "n5 leads, and sends a no-op",
     ]);
     const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
     expect(words.length, words.join(" ")).toBeLessThanOrEqual(195);

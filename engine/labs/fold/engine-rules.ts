@@ -4,4 +4,6 @@ import { engineRules } from "../../bus/engine-rules.ts";
 export const RULES = engineRules({
   /** A lock that only a server's memory had ends with that server's crash, and not with its restart. */
   losesLockInCrash: 14,
+  /** A paused server's key stops counting towards a majority when it expires, and not when it is deleted. */
+  expiresOnPausedServers: 14,
 });

@@ -46,7 +46,9 @@ export const FAULTS = {
     fault(event, {
       titles: [
         [`You crashed ${event.name}.`, `你让 ${event.name} 宕机了。`],
-        [`${subject(event)[0]} crashes.`, `${subject(event)[1]} 宕机了。`],
+        event.figures["isExit"]
+          ? [`${event.name} exits after a graceful stop.`, `${event.name} 平滑停止后退出。`]
+          : [`${subject(event)[0]} crashes.`, `${subject(event)[1]} 宕机了。`],
       ],
       text: ["It loses everything that it had in memory.", "它内存里的一切都丢失了。"],
       claim: { is: "down", who: event.who },

@@ -35,6 +35,8 @@ export interface Oracle {
   readonly deletesLazily?: boolean;
   /** For systems whose servers keep the lock only in memory: a server has crashed. @returns as for `add` */
   onMemoryLost?(server: ProcessId): boolean;
+  /** For systems whose running servers delete expired keys: a server has been paused. */
+  onPause?(server: ProcessId): void;
   whyGone(identity: string): LockLossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */
   copies?(): Readonly<Record<ProcessId, ProcessId>>;

@@ -22,6 +22,8 @@ interface RedisFacts {
   shown: ReadonlyMap<string, string | null>;
   /** The client that wrote each value. Two primaries can get the same timestamp, so it is also kept by `writtenOn`. */
   writers: ReadonlyMap<string, ProcessId>;
+  /** The servers that have been paused, and so may keep a key long after its expiry. */
+  paused: readonly ProcessId[];
   /** The clocks that a fault has changed. A key expires by its server's wall clock. */
   clocks: ReadonlyMap<ProcessId, ClockState>;
 }
@@ -57,6 +59,7 @@ export class RedisOracle implements Oracle {
       shown: new Map(),
       writers: new Map(),
       clocks: new Map(),
+      paused: [],
     };
   }
 
@@ -116,6 +119,24 @@ export class RedisOracle implements Oracle {
     return (this.#mode === "majority" || this.#servers.length === 1) && this.#forget(server);
   }
 
+  onPause(server: ProcessId): void {
+    this.#facts.paused = [...new Set([...this.#facts.paused, server])];
+  }
+
+  /** In `majority` mode: the value that most servers have, and when too few will be left if nobody deletes it. */
+  #majority(): { readonly identity: string; readonly endsAt: Micros } | undefined {
+    const { values, paused } = this.#facts;
+    const needed = Math.floor(this.#servers.length / 2) + 1;
+    const ends = new Map<string, Micros[]>();
+    for (const [server, held] of values) {
+      const end = (paused.includes(server) ? this.#endOf(held, server) : null) ?? Infinity;
+      ends.set(held.value, [...(ends.get(held.value) ?? []), end]);
+    }
+    const [identity, times] = [...ends].find(([, { length }]) => length >= needed) ?? [];
+    const endsAt = times?.toSorted((a, b) => (a === b ? 0 : b - a))[needed - 1];
+    return identity === undefined || endsAt === undefined ? undefined : { identity, endsAt };
+  }
+
   #forget(server: ProcessId): boolean {
     const before = this.#facts.values.get(server);
     if (before === undefined) return false;
@@ -130,12 +151,9 @@ export class RedisOracle implements Oracle {
   queue(now: Micros): readonly QueueEntry[] {
     const { values, primary } = this.#facts;
     if (this.#mode === "majority") {
-      const counts = new Map<string, number>();
-      for (const { value } of values.values()) counts.set(value, (counts.get(value) ?? 0) + 1);
-      const most = [...counts].filter(([, count]) => count > this.#servers.length / 2);
-      return most.map(([identity]) =>
-        this.#queueEntry(identity, { order: null, expiresAt: null, renewedAt: null, span: null }),
-      );
+      const most = this.#majority();
+      if (most === undefined || most.endsAt <= now) return [];
+      return [this.#queueEntry(most.identity, { order: null, expiresAt: null, renewedAt: null, span: null })];
     }
     if (this.#mode === "timestamp") return this.#timestampQueue(now);
     const held = values.get(primary);
@@ -168,8 +186,12 @@ export class RedisOracle implements Oracle {
   }
 
   endsAt(now: Micros): Micros | null {
+    if (this.#mode === "majority") {
+      const { endsAt = Infinity } = this.#majority() ?? {};
+      return now < endsAt && endsAt < Infinity ? endsAt : null;
+    }
     // Redis deletes an expired key later, or never if it is down. No command sees the key after its expiry.
-    if (this.#mode !== "timestamp") return this.queue(now)[0]?.expiresAt ?? null;
+    if (this.#mode === "value") return this.queue(now)[0]?.expiresAt ?? null;
     const end = this.#ownerExpiry();
     return end !== null && end > now ? end : null;
   }
@@ -177,6 +199,7 @@ export class RedisOracle implements Oracle {
   whyGone(identity: string): LockLossReason | null {
     const { gone, values, primary } = this.#facts;
     if (this.#mode === "value" && values.get(primary)?.value === identity) return "expired";
+    if (this.#mode === "majority" && this.#majority()?.identity === identity) return "expired";
     return gone.get(identity) ?? null;
   }
 

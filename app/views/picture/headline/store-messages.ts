@@ -24,6 +24,7 @@ export const STORE_NEWS = defineMessages({
     noLeaderDetail: "No write can commit and no lease can expire until a quorum elects one.",
     unknownOwner: "A client",
     expires: (name: string, time: string) => `${name}’s lease expires in ${time}.`,
+    earlierExpires: (name: string, time: string) => `${name}’s earlier lease expires in ${time}.`,
     faulty: {
       down: (name: string, time: string) => `${name} crashed. Its lease expires in ${time}.`,
       paused: (name: string, time: string) => `${name} is paused. Its lease expires in ${time}.`,
@@ -60,6 +61,7 @@ export const STORE_NEWS = defineMessages({
     unsettled: "成员之间必须已经连通 5 秒。",
     noLeaderDetail: "在多数派选出领导者之前，写入无法提交，租约也不会过期。",
     unknownOwner: "某客户端",
+    earlierExpires: (name, time) => `${name} 先前的租约将在 ${time} 后过期。`,
     expires: (name, time) => `${name} 的租约将在 ${time} 后过期。`,
     faulty: {
       down: (name, time) => `${name} 已宕机，它的租约将在 ${time} 后过期。`,

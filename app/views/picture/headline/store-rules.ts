@@ -79,7 +79,12 @@ export function comingExpiry({ view, language }: StoreFacts): Headline | null {
   const left = timeLeft(lease, view.at) ?? 0;
   if (left === 0) return { title: messages.expiring(name), detail: messages.revoking };
   const fault = faultOf(view, lease.grantedTo);
-  const expires = fault === null ? messages.expires : messages.faulty[fault];
+  const isReplaced = [...(view.etcd?.leases.values() ?? [])].some(
+    ({ grantedTo, grantedAt, state }) =>
+      grantedTo === lease.grantedTo && grantedAt > lease.grantedAt && state === "alive",
+  );
+  const usual = isReplaced && lease.grantedTo !== null ? messages.earlierExpires : messages.expires;
+  const expires = fault === null ? usual : messages.faulty[fault];
   const time = language.seconds(wholeSeconds(left), 0).replace(" ", "\u00a0");
   return { title: expires(name, time), detail: messages.willDelete(lease.keys.length) };
 }

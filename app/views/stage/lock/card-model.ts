@@ -99,7 +99,8 @@ function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id,
   const [first] = lab.queue;
   if (first?.client === id && first.remark === "orphaned" && standing === "waiting") return own.blocksItself;
   const holder = lab.held.findLast(({ to }) => to === null)?.client ?? id;
-  if (place === null || place < 2) return holder === id ? "" : own.heldBy(clientName(holder));
+  const heldBy = first?.remark === "orphaned" ? own.heldByOrphan : own.heldBy;
+  if (place === null || place < 2) return holder === id ? "" : heldBy(clientName(holder));
   const names = lab.queue.slice(0, place).flatMap(({ client }) => (client === null ? [] : clientName(client)));
   return names.length === place && place <= NAMED_MAX ? own.namesAhead(names) : own.ahead(place);
 }

@@ -93,6 +93,7 @@ const EN = {
   inWait: "It has its OK, and is blocked in WAIT.",
   blocksItself: "Its old lock blocks it.",
   heldBy: (who: string) => `${who} holds it.`,
+  heldByOrphan: (who: string) => `${who}’s earlier attempt holds it.`,
   file: "Shared file",
   counter: {
     file: "Shared counter",
@@ -262,6 +263,7 @@ const ZH: typeof EN = {
   inWait: "它已得到 OK，正阻塞在 WAIT 上。",
   blocksItself: "被自己遗留的锁挡住了。",
   heldBy: (who) => `锁由 ${who} 持有。`,
+  heldByOrphan: (who) => `锁被 ${who} 之前的一次尝试占着。`,
   file: "共享文件",
   counter: {
     file: "共享计数器",

@@ -97,7 +97,7 @@ const RAFT_STEPS: StepRules<RaftProgress> = {
     ],
     [/a majority votes/, ({ hasWon }) => hasWon],
     [
-      /(?:it|(n\d)) leads, and commits a no-op/,
+      /(?:it|(n\d)) leads, and (?:commits|sends) a no-op/,
       ({ truth, from, hasWon, isCommitted }, id) =>
         given(hasWon ? id === from && truth.member(id)?.role === "leader" : !id, isCommitted),
     ],

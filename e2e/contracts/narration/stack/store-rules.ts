@@ -140,7 +140,7 @@ export const STORE_RULES: readonly Rule[] = [
         truth.history.flatMap(({ main, tombstone, kv }) => (main === Number(revision) && tombstone ? kv.key : [])),
       ),
   ],
-  rule(`${WHO}’s lease expires in (\\d+)\\ss`, (facts, who, seconds) =>
+  rule(`${WHO}’s (?:earlier )?lease expires in (\\d+)\\ss`, (facts, who, seconds) =>
     timesLeft(facts, who).some(([, left]) => Math.abs(left / SECOND - Number(seconds)) <= 1),
   ),
   rule(`${WHO}’s lease has run out`, hasRunOut),

@@ -57,7 +57,7 @@ const SHELL_ZH: Readonly<Record<ShellRule, string>> = {
   "server-no-folder": "控制台里没有恢复出的目录 {folder}。加上 --name 可以让机器从自己的磁盘启动。",
   "server-damaged": "无法从 {folder} 启动成员：{why}。",
   "server-timer":
-    "{flag} 对所有成员都相同，所以要在新的运行里设置：在“设置 › 集群”中选择时间参数，或打开 ?sandbox=etcd&timers=500,5000。",
+    "{flag} 对所有成员都相同，所以要在新的运行里设置：在“设置 › 集群”中选择时间参数，或把心跳间隔和选举超时写进网址，例如 ?sandbox=etcd&timers=500,5000。",
   "server-flag": "这里不模拟 {flag}。请去掉它再启动成员。",
   "server-quota": "--quota-backend-bytes 的值应为整数字节数，而不是 {quota}。",
   "server-force":

@@ -18,6 +18,7 @@ export const ELECTION_MESSAGES = defineMessages({
     votes: "a majority votes",
     votesNow: "waiting for votes",
     votesFailed: "no majority: they will try again",
+    leadsNow: (id: string | null) => `${id ?? "it"} leads, and sends a no-op`,
     leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
   },
   zh: {
@@ -31,6 +32,7 @@ export const ELECTION_MESSAGES = defineMessages({
     votes: "多数派投票",
     votesNow: "等待选票",
     votesFailed: "没有多数：将再次选举",
+    leadsNow: (id) => (id === null ? "它当选并发出空条目" : `${id} 当选并发出空条目`),
     leads: (id) => (id === null ? "它当选并提交空条目" : `${id} 当选并提交空条目`),
   },
 });
@@ -62,7 +64,7 @@ export function electionText(
     case "votes":
       return isInVain ? messages.votesFailed : state === "now" ? messages.votesNow : messages.votes;
     default:
-      return messages.leads(candidate);
+      return state === "now" ? messages.leadsNow(candidate) : messages.leads(candidate);
   }
 }
 

@@ -12,7 +12,7 @@ export const SERVER_MESSAGES = {
   "server-damaged": "No member can start from {folder}: {why}.",
   "server-flag": "{flag} cannot be given here: the members are set up together, under Cluster, for a new run.",
   "server-timer":
-    "{flag} is the same for all members, so it is set for a new run: choose a timing under Settings › Cluster, or open ?sandbox=etcd&timers=500,5000.",
+    "{flag} is the same for all members, so it is set for a new run: choose a timing under Settings › Cluster, or put the heartbeat interval and the election timeout in the URL, as in ?sandbox=etcd&timers=500,5000.",
   "server-quota": "--quota-backend-bytes takes a whole number of bytes, not {quota}.",
   "server-forced":
     "{machine} is starting alone, without the entries that it did not know to be committed. The other members and their disks were removed.",
