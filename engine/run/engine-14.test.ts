@@ -70,4 +70,5 @@ it("a hold of Redlock ends when its keys expire on paused servers", async () => 
   const [stored, today] = await partsAfter(labRunConfig(lab), 20, ...pauses);
   expect(stored?.lab?.fields.held?.at(-1)?.to).toBeNull();
   expect(today?.lab?.fields.held?.at(-1)?.to).toBeCloseTo(15 * SECOND, -5);
+  expect(today?.lab?.fields.copies).toEqual({});
 });

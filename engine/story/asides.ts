@@ -45,7 +45,9 @@ export function withAsides(replay: Replay): Replay {
     ofRequests: ofRequests.flatMap((event) => {
       const aside = asideOf(onceShown(event, replay), replay, "servers");
       // An answer is read in the console, which a small picture shows only in place of the logs.
-      return aside === null ? [] : { ...aside, ...(event.what.startsWith("call-told") && { dimsRaft: true as const }) };
+      return aside === null
+        ? []
+        : { ...aside, ...(/^call-(?:told|refused)/.test(event.what) && { dimsRaft: true as const }) };
     }),
   };
   return { ...replay, asides };

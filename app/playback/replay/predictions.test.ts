@@ -84,6 +84,14 @@ describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
     expect([shown(player), player.state.guess?.isLate]).toEqual(["2 question", false]);
   });
 
+  it("tells what follows from an action that brings the answer about, and still asks", async () => {
+    const player = await atQuestion();
+    await player.dispatch({ type: "resume", process: "c1" as ProcessId });
+    const { scenes, missed } = player.state.chapter;
+    expect(scenes.map(({ title }) => title[0]).join()).toMatch(/You resumed A.*(overwrit|lost)/);
+    expect(missed).toEqual([player.openQuestion()]);
+  });
+
   it("leaves the rest of the story to a reader who acts after seeing the answer", async () => {
     const player = await atQuestion();
     player.showStill(2);

@@ -1,12 +1,6 @@
 /** What a lesson or a talk shows of a prediction: first its question, and then its answer. */
 import type { Micros } from "../../../engine/index.ts";
-import {
-  type Chapter,
-  endingAt,
-  type EvaluatedPrediction,
-  type Replay,
-  type StoryScript,
-} from "../../../engine/api/replay.ts";
+import { type Chapter, type EvaluatedPrediction, type Replay, type StoryScript } from "../../../engine/api/replay.ts";
 import { isAsking, questionRest, type ReplayState, sceneStill } from "./state.ts";
 
 /** It takes the caption's place, and stays there while the run travels to the scene that it is about. */
@@ -34,18 +28,10 @@ export function openQuestion({ scenes }: StoryScript, { furthest }: ReplayState)
   return open < 0 ? undefined : open;
 }
 
-/**
- * After a reader's action, a run may have the answer's scene but be unfit for its question. The chapter then ends
- * before that scene, so that neither Next nor Play shows the answer unasked.
- */
-export function beforeUnasked(chapter: Chapter, { userActions }: Replay, question: number | undefined): Chapter {
-  const place = chapter.scenes.findIndex(({ index }) => index === question);
-  const answer = chapter.scenes[place];
-  if (answer === undefined || answer.ask !== undefined || userActions.some(({ at }) => at >= answer.from))
-    return chapter;
-  const missed = [...chapter.scenes.slice(place).flatMap(({ index }) => index ?? []), ...chapter.missed];
-  const to = answer.from - 1;
-  return endingAt({ ...chapter, scenes: chapter.scenes.slice(0, place), tailTo: to, missed, waits: false }, to);
+/** After a reader's action, a run may still lead to the answer's scene, but be unfit for its question. */
+export function answersUnasked({ scenes }: Chapter, { userActions }: Replay, question: number | undefined): boolean {
+  const answer = scenes.find(({ index }) => index === question);
+  return answer !== undefined && answer.ask === undefined && userActions.every(({ at }) => at < answer.from);
 }
 
 /**

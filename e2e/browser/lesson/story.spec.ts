@@ -69,7 +69,7 @@ test("a story reports when the user leaves the script, and offers a way back", a
   await openStill(page);
   await page.getByRole("slider").fill("180");
   await page.keyboard.press("l");
-  await expect(page.getByRole("status")).toContainText("Your action changes the ending");
+  await expect(page.getByRole("status")).toContainText("the run leaves the script");
   await button(page, "go to scene 3").click();
   await expect(scene(page)).toContainText("The lease expires.");
   await page.keyboard.press("PageDown");

@@ -39,7 +39,7 @@ export interface Oracle {
   onPause?(server: ProcessId): void;
   whyGone(identity: string): LockLossReason | null;
   /** For systems whose servers can disagree: the holder according to each server that has the lock. */
-  copies?(): Readonly<Record<ProcessId, ProcessId>>;
+  copies?(now: Micros): Readonly<Record<ProcessId, ProcessId>>;
   /** For systems with a primary: the one that decides, if several act as one. */
   decidingServer?(): ProcessId;
   /** For labs that use a version check instead of a lock: the current row. */

@@ -125,13 +125,10 @@ export class RedisOracle implements Oracle {
 
   /** In `majority` mode: the value that most servers have, and when too few will be left if nobody deletes it. */
   #majority(): { readonly identity: string; readonly endsAt: Micros } | undefined {
-    const { values, paused } = this.#facts;
     const needed = Math.floor(this.#servers.length / 2) + 1;
     const ends = new Map<string, Micros[]>();
-    for (const [server, held] of values) {
-      const end = (paused.includes(server) ? this.#endOf(held, server) : null) ?? Infinity;
-      ends.set(held.value, [...(ends.get(held.value) ?? []), end]);
-    }
+    for (const [server, held] of this.#facts.values)
+      ends.set(held.value, [...(ends.get(held.value) ?? []), this.#endIfPaused(held, server)]);
     const [identity, times] = [...ends].find(([, { length }]) => length >= needed) ?? [];
     const endsAt = times?.toSorted((a, b) => (a === b ? 0 : b - a))[needed - 1];
     return identity === undefined || endsAt === undefined ? undefined : { identity, endsAt };
@@ -163,12 +160,11 @@ export class RedisOracle implements Oracle {
     return [this.#queueEntry(held.value, { order: null, expiresAt, renewedAt: held.at, span })];
   }
 
-  copies(): Readonly<Record<ProcessId, ProcessId>> {
-    const { values } = this.#facts;
+  copies(now: Micros): Readonly<Record<ProcessId, ProcessId>> {
     return Object.fromEntries(
-      [...values].flatMap(([server, { value }]) => {
-        const writer = this.#writerOf(value, server);
-        return writer === undefined ? [] : [[server, writer]];
+      [...this.#facts.values].flatMap(([server, held]) => {
+        const writer = this.#writerOf(held.value, server);
+        return writer === undefined || this.#endIfPaused(held, server) <= now ? [] : [[server, writer]];
       }),
     );
   }
@@ -220,6 +216,11 @@ export class RedisOracle implements Oracle {
     const wall = held?.expireAt ?? null;
     const clock = this.#clockOf(server);
     return wall === null ? null : clock.instantOf(wall * MS - clock.state().wallOffset);
+  }
+
+  /** A running server deletes an expired key itself, and the trace says so. */
+  #endIfPaused(held: { readonly expireAt: number | null }, server: ProcessId): Micros {
+    return (this.#facts.paused.includes(server) ? this.#endOf(held, server) : null) ?? Infinity;
   }
 
   #clockOf(server: ProcessId): ProcessClock {

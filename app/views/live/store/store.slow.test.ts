@@ -107,6 +107,17 @@ describe("the store", () => {
     expect(leaseState(present(lease, "a lease"), { view, etcd, lang: "en" }).age).toBeGreaterThan(11 * SECOND);
   });
 
+  it("marks the deletion that comes next only while the leader has a quorum", async () => {
+    const sandbox = await new Sandbox().until(10);
+    const marked = ({ view, etcd } = sandbox) =>
+      [...etcd.leases.values()].filter((lease) => leaseState(lease, { view, etcd, lang: "en" }).isNext).length;
+    expect(marked()).toBe(1);
+    for (const process of sandbox.view.memberIds)
+      if (process !== leaderId(sandbox.view)) sandbox.do({ type: "crash", process });
+    await sandbox.until(10.2);
+    expect(marked()).toBe(0);
+  });
+
   it("announces an expiry, and then reports it with the watcher that was notified", async () => {
     const sandbox = await new Sandbox().until(10);
     expect(sandbox.headline).toEqual({

@@ -26,8 +26,10 @@ export function isUnrenewed(lease: LeaseView, view: Mirror): boolean {
   return view.at - lease.renewedAt > patience || faultOf(view, lease.grantedTo) !== null;
 }
 
-/** Each lease's keys are deleted in a revision of their own, so only one lease can be next. */
-export const nextToExpire = memoized((view: Mirror) => expiringLeases(view).find(({ keys }) => keys.length > 0)?.id);
+/** Each lease's keys are deleted in a revision of their own, so only one lease can be next. That takes a quorum. */
+export const nextToExpire = memoized((view: Mirror) =>
+  view.status.leader === null ? undefined : expiringLeases(view).find(({ keys }) => keys.length > 0)?.id,
+);
 
 /** The unrenewed leases that expire soon, the earliest first. */
 export function expiringLeases(view: Mirror): LeaseView[] {

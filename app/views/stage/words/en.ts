@@ -28,7 +28,7 @@ export const EN = {
   notTheAnswer: "That was not the answer.",
   notInThisRun: "That did not work after your earlier actions.",
   tryAgain: "Try again",
-  offPath: "Your action changes the ending.",
+  offPath: "After your action, the run leaves the script.",
   backTo: (n: number) => `Undo, and go to scene ${n}`,
   leftOut: (when: string) => `What the story had planned for ${when} cannot happen in this run.`,
 

@@ -27,7 +27,7 @@ export const ZH: typeof EN = {
   notTheAnswer: "这不是正确答案。",
   notInThisRun: "在你之前的操作之后，这样做没有奏效。",
   tryAgain: "再试一次",
-  offPath: "你的操作改变了结局。",
+  offPath: "在你的操作之后，运行偏离了脚本。",
   backTo: (n) => `撤销，并转到第 ${n} 步`,
   leftOut: (when) => `原定在 ${when}发生的事，在这次运行里无法发生。`,
 

@@ -82,7 +82,7 @@ export const REVISIONS: ScriptedStory = {
         when: { is: "typed", text: "txn" },
         title: ["A transaction: if, then.", "事务：先判断，再执行。"],
         text: [
-          "Try to lower the price and start a sale, if the price’s mod_revision is still 3. Both changes share revision 4. Nobody can see one without the other.",
+          "It lowers the price and starts a sale, if the price’s mod_revision is still 3. Both changes share revision 4. Nobody can see one without the other.",
           "如果价格的 mod_revision 仍然是 3，就降价并开始促销。两处修改共用 revision 4，谁也不会只看到其中一处。",
         ],
         claims: [
