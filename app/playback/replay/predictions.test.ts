@@ -6,6 +6,7 @@ import { computeInPage } from "../testing.ts";
 import { backMove, nextMove } from "./moves.ts";
 import { knownUntil, predictionResult, shownAnswer, shownQuestion } from "./predictions.ts";
 import { Presentation } from "./presentation.ts";
+import { holdsAt } from "../../../engine/story/facts.ts";
 import { ReplayPlayer } from "./replay-player.ts";
 import { sceneIndex } from "./state.ts";
 
@@ -82,6 +83,18 @@ describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
     expect([shown(player), nextMove(player)?.kind]).toEqual(["2", "rejoin-question"]);
     await nextMove(player)?.run();
     expect([shown(player), player.state.guess?.isLate]).toEqual(["2 question", false]);
+  });
+
+  it.each([
+    { type: "crash", process: "n3" },
+    { type: "crash", process: "c2" },
+    { type: "pause", process: "c2" },
+  ])("does not tell the answer as a consequence of $type $process", async (command) => {
+    const player = await atQuestion();
+    await player.dispatch(command);
+    const { chapter, replay } = player.state;
+    expect(chapter.scenes.map(({ title }) => title[0]).join()).toMatch(/You (crashed|paused)(?!.*(overwrit|lost))/);
+    expect(holdsAt({ is: "runs", who: "c1" }, replay, chapter.to)).toBe(false);
   });
 
   it("tells what follows from an action that brings the answer about, and still asks", async () => {

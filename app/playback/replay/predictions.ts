@@ -28,10 +28,11 @@ export function openQuestion({ scenes }: StoryScript, { furthest }: ReplayState)
   return open < 0 ? undefined : open;
 }
 
-/** After a reader's action, a run may still lead to the answer's scene, but be unfit for its question. */
-export function answersUnasked({ scenes }: Chapter, { userActions }: Replay, question: number | undefined): boolean {
+/** Whether a reader's action has made the run unfit for a question that lies ahead. The run may still answer it. */
+export function losesQuestion({ scenes, missed }: Chapter, { userActions }: Replay, question: number): boolean {
   const answer = scenes.find(({ index }) => index === question);
-  return answer !== undefined && answer.ask === undefined && userActions.every(({ at }) => at < answer.from);
+  if (answer === undefined) return missed.includes(question);
+  return answer.ask === undefined && userActions.every(({ at }) => at < answer.from);
 }
 
 /**

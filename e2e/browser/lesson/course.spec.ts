@@ -74,7 +74,7 @@ test("a skipped turn stays skipped after a reload, and a skipped lesson is not d
   await button(page, "Next: Skip this turn, and see the answer").click();
   await expect(page).toHaveURL(/scene=3/);
   await page.reload();
-  await expect(sceneOf(page)).toContainText("Turn skipped. The story chose “Crash n5”.");
+  await expect(sceneOf(page)).toContainText("The story goes on with its own move: “Crash n5”.");
   await page.getByRole("link", { name: "Skip lesson" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/partition/i);
   expect(await page.evaluate(() => localStorage.getItem("lockstep.progress"))).toBeNull();

@@ -74,7 +74,7 @@ export const REDIS_LOCK: ScriptedStory = {
       {
         when: 3,
         title: ["Make B get the lock too.", "让 B 也拿到锁。"],
-        text: ["Leave A alone. One fault is enough.", "不用动 A，一个故障就够了。"],
+        text: ["You need not touch A. One fault is enough.", "不用动 A，一个故障就够了。"],
         claims: [
           always({ is: "kept", who: A, on: [N1] }),
           always({ is: "primary", who: N1 }),
