@@ -89,12 +89,12 @@ describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
     { type: "crash", process: "n3" },
     { type: "crash", process: "c2" },
     { type: "pause", process: "c2" },
-  ])("does not tell the answer as a consequence of $type $process", async (command) => {
+  ] as const)("does not tell the answer as a consequence of $type $process", async ({ type, process }) => {
     const player = await atQuestion();
-    await player.dispatch(command);
+    await player.dispatch({ type, process: process as ProcessId });
     const { chapter, replay } = player.state;
     expect(chapter.scenes.map(({ title }) => title[0]).join()).toMatch(/You (crashed|paused)(?!.*(overwrit|lost))/);
-    expect(holdsAt({ is: "runs", who: "c1" }, replay, chapter.to)).toBe(false);
+    expect(holdsAt({ is: "runs", who: "c1" as ProcessId }, replay, chapter.to)).toBe(false);
   });
 
   it("tells what follows from an action that brings the answer about, and still asks", async () => {

@@ -47,7 +47,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   const speed = page.getByRole("combobox", { name: "Speed" });
   await speed.selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "The clients’ work is over" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 
   // At ten times real time who holds it changes between two looks.
@@ -55,7 +55,7 @@ test("a finished story pauses and says so; it can be replayed, or run in a faili
   await chooseInMenu(page, "Replay");
   await expect(page.getByRole("heading", { name: "A holds the lock" })).toBeVisible();
   await speed.selectOption({ label: "10×" });
-  await expect(page.getByRole("heading", { name: "All clients have exited" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "The clients’ work is over" })).toBeVisible();
 
   await page.getByRole("button", { name: "Show a failure on etcd" }).click();
   await expect(page.getByRole("banner").getByText("The holder pauses: an update is lost")).toBeVisible();

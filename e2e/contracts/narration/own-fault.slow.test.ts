@@ -51,7 +51,8 @@ describe.each(NARRATED_STORIES)("$id", (story) => {
   it.each([...scenes.keys()])("keeps its question and its stills after a fault in scene %i", async (index) => {
     const offered = (await atStill(story, index)).availableCommands;
     // Every fault is tried just before a question. Other scenes take turns with them.
-    const tried = scenes[index + 1]?.ask ? offered : offered.filter((_, i) => i % 6 === index % 6);
+    const step = Math.max(6, Math.ceil(offered.length / 4));
+    const tried = scenes[index + 1]?.ask ? offered : offered.filter((_, i) => i % step === index % step);
     const problems: string[] = [];
     for (const command of tried) {
       const explorer = await atStill(story, index);

@@ -87,7 +87,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "A’s orphaned key blocks the lock",
       "A unlocks, and B is next",
       "The lock is free",
-      "All clients have exited",
+      "The clients’ work is over",
       "No client waits for it",
       "A and B are queued",
       "A is waiting",

@@ -59,7 +59,7 @@ it.each<[Facts, RegExp]>([
   [{ lab: DAMAGED }, /^A’s stale write lost an update \| A holds the lock\.$/],
   [{ lab: DAMAGED, stall: "Stall." }, /^A’s stale write lost an update \| A holds the lock\.$/],
   [{ lab: DAMAGED, disk: true }, /^A’s stale write lost an update \| Disk\.$/],
-  [{ lab: { ...DAMAGED, held: [], clients: [] }, disk: true }, /lost an update \| All clients have exited\.$/],
+  [{ lab: { ...DAMAGED, held: [], clients: [] }, disk: true }, /lost an update \| The clients’ work is over\.$/],
   [{ ...EXPIRED, entry: REVOKE }, /\| The leader proposed its revocation as entry 8\. A’s key stays/],
   [{ ...EXPIRED, entry: { ...REVOKE, stage: "stored" } }, /as entry 8/],
   [{ ...EXPIRED, entry: { ...REVOKE, stage: "lost" } }, UNNOTICED],

@@ -51,9 +51,9 @@ it.each<[Facts, string, string]>([
     "A overwrote B’s update",
     "A read 2, and later wrote 3 over the 4 that B had written meanwhile.",
   ],
-  [OVER, "All clients have exited", "In this run, no two clients held it at once."],
-  [{ ...OVER, lab: "optimistic" }, "All clients have exited", ""],
-  [{ ...OVER, staleWriter: A }, LOST, "All clients have exited."],
+  [OVER, "The clients’ work is over", "In this run, no two clients held it at once."],
+  [{ ...OVER, lab: "optimistic" }, "The clients’ work is over", ""],
+  [{ ...OVER, staleWriter: A }, LOST, "The clients’ work is over."],
   [{ ...OVER, overlap: overlapOf(99) }, CLAIMED, "A and B, for 0.099 s: no update was lost."],
   [{ ...OVER, overlap: overlapOf(100), refused: 1 }, CLAIMED, "A and B, for 0.1 s: 1 write was refused."],
   [

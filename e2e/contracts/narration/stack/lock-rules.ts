@@ -114,7 +114,7 @@ export const LOCK_RULES: readonly Rule[] = [
     (facts, who, next) => !believes(facts, who) && facts.queue.find(({ owner }) => owner !== who)?.owner === next,
   ],
   [/The lock is free/, ({ queue }) => queue.length === 0],
-  [/All clients have exited/, (facts) => facts.queue.length === 0 && waitersOf(facts).length === 0],
+  [/The clients’ work is over/, (facts) => facts.queue.length === 0 && waitersOf(facts).length === 0],
   [/No client waits for it/, (facts) => waitersOf(facts).length === 0],
   [new RegExp(`${NAMES} (?:is|are) queued`), (facts, all) => listed(all).every((who) => isQueued(facts, who))],
   [new RegExp(`${NAMES} (?:is|are) waiting`), (facts, all) => listed(all).every((who) => wantsLock(facts, who))],
