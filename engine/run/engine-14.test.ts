@@ -64,6 +64,14 @@ it.each([
   expect(parts.map((one) => one?.lab?.fields.held?.at(-1)?.to)).toEqual([null, 6 * SECOND]);
 });
 
+it("a hold of Redlock outlasts a minority's crash, which erases that server's key", async () => {
+  const lab = labOf("redlock", "published", [who(0)], { work: 5 * SECOND, ttl: 10 * SECOND }, { servers: 5 });
+  const crashes = [N1, N2].map((process) => ({ type: "crash", process }) as const);
+  const [, today] = await partsAfter(labRunConfig(lab), 1, ...crashes);
+  expect(today?.lab?.fields.held?.at(-1)?.to).toBeNull();
+  expect(today?.lab?.fields.copies).toEqual({ n3: "c1", n4: "c1", n5: "c1" });
+});
+
 it("a hold of Redlock ends when its keys expire on paused servers", async () => {
   const lab = labOf("redlock", "published", [who(0)], { work: 5 * SECOND, ttl: 10 * SECOND }, { servers: 5 });
   const pauses = [N1, N2, N3].map((process) => ({ type: "pause", process }) as const);

@@ -5,6 +5,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { type FrameLocator, mergeTests, type Page } from "@playwright/test";
 import { packLink, unpackLink } from "../../../app/shared/link/link.ts";
 import { revisionsOf } from "../../../engine/api/challenge.ts";
+import { ENGINE_VERSION } from "../../../engine/index.ts";
 import { FAST } from "../clock.ts";
 import { member } from "../cluster.ts";
 import { eventsOf, expect, serveFolder, test as withHosts } from "../embed/host.ts";
@@ -202,7 +203,7 @@ test("an author replaces a failing solution by playing, and hands out nothing th
   await expect(student.getByText(/For the author|I wrote this|my solution/)).toHaveCount(0);
   expect(unpackLink(await textIn(student, "Link to this solution"))).toEqual({
     ok: true,
-    value: { challenge: handout, answer: expect.any(Array) },
+    value: { challenge: handout, answer: expect.any(Array), engine: ENGINE_VERSION },
   });
   await student.keyboard.press("Escape");
   await button(student, "Continue with the solution saved in this browser").click();

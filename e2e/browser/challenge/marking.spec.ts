@@ -64,7 +64,7 @@ test("a teacher marks a list by their own file, exports it, and watches an answe
   const watch = String(await page.getByRole("link", { name: "Watch: =1+1" }).getAttribute("href"));
   expect(new URL(watch).origin).toBe(new URL(page.url()).origin);
   const challenge = { ...handedOut, hints: ["Reworded"] };
-  expect(unpackLink(watch)).toEqual({ ok: true, value: { challenge, answer: solution } });
+  expect(unpackLink(watch)).toEqual({ ok: true, value: { challenge, answer: solution, engine: 13 } });
   await page.reload();
   await expect(button(page, "Open a list")).toBeVisible();
   await page.goto(watch);

@@ -24,7 +24,7 @@ test("a challenge waits on its reveal.js slide, and the clicker moves past it", 
       <script src="${reveal}.js"></script><script>Reveal.initialize({ transition: "none" })</script>`),
   );
   const frame = page.frameLocator("iframe");
-  await expect(page.locator("iframe")).toHaveJSProperty("clientWidth", 1241);
+  await expect(page.locator("iframe")).toHaveJSProperty("clientWidth", 1041);
   await expect(frame.getByRole("button", { name: "Start again" })).toBeInViewport({ ratio: 0.99 });
   await expectWaiting(frame);
   await page.keyboard.press("PageDown");

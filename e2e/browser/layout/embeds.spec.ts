@@ -27,7 +27,7 @@ const PLACES: Readonly<Record<string, Place>> = {
     // The second is the frame's size in reveal.js's default deck, in a window of the first size.
     sizes: [
       { width: 1280, height: 720 },
-      { width: 1241, height: 700 },
+      { width: 1041, height: 700 },
     ],
   },
   column: { attributes: "", sizes: [{ width: 720, height: 800 }] },

@@ -24,6 +24,8 @@ interface RedisFacts {
   writers: ReadonlyMap<string, ProcessId>;
   /** The servers that have been paused, and so may keep a key long after its expiry. */
   paused: readonly ProcessId[];
+  /** In `majority` mode: the servers that are down, and whose memory is gone. */
+  down: readonly ProcessId[];
   /** The clocks that a fault has changed. A key expires by its server's wall clock. */
   clocks: ReadonlyMap<ProcessId, ClockState>;
 }
@@ -60,6 +62,7 @@ export class RedisOracle implements Oracle {
       writers: new Map(),
       clocks: new Map(),
       paused: [],
+      down: [],
     };
   }
 
@@ -108,6 +111,7 @@ export class RedisOracle implements Oracle {
       return isNamed || isTaken;
     }
     if (event.type === "redis-started") {
+      this.#facts.down = this.#facts.down.filter((server) => server !== process);
       // Keys loaded from disk were emitted at this same instant.
       return this.#facts.values.get(process)?.at !== traced.at && this.#forget(process);
     }
@@ -116,7 +120,12 @@ export class RedisOracle implements Oracle {
 
   /** A crashed primary's replica may have the key, so there the failover or the restart decides. */
   onMemoryLost(server: ProcessId): boolean {
-    return (this.#mode === "majority" || this.#servers.length === 1) && this.#forget(server);
+    if (this.#mode !== "majority") return this.#servers.length === 1 && this.#forget(server);
+    // A server that is down grants nothing to anybody else. So a hold outlasts a minority's crash, until the restart.
+    const down = [...new Set([...this.#facts.down, server])];
+    this.#facts.down = down;
+    if (down.length > this.#servers.length / 2) for (const one of down) this.#forget(one);
+    return true;
   }
 
   onPause(server: ProcessId): void {
@@ -164,7 +173,8 @@ export class RedisOracle implements Oracle {
     return Object.fromEntries(
       [...this.#facts.values].flatMap(([server, held]) => {
         const writer = this.#writerOf(held.value, server);
-        return writer === undefined || this.#endIfPaused(held, server) <= now ? [] : [[server, writer]];
+        const isGone = this.#facts.down.includes(server) || this.#endIfPaused(held, server) <= now;
+        return writer === undefined || isGone ? [] : [[server, writer]];
       }),
     );
   }
@@ -172,7 +182,7 @@ export class RedisOracle implements Oracle {
   /** The key as one server has it, even if its time has run out. */
   storedOn(server: ProcessId): { readonly value: string; readonly ttl: Expiry | null } | undefined {
     const held = this.#facts.values.get(server);
-    if (held === undefined) return undefined;
+    if (held === undefined || this.#facts.down.includes(server)) return undefined;
     const endsAt = this.#endOf(held, server);
     return { value: held.value, ttl: endsAt === null ? null : { endsAt, rate: rateOf(this.#clockOf(server).state()) } };
   }

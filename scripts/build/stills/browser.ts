@@ -89,6 +89,7 @@ export function installBrowser(query: string, sheets: readonly string[], first: 
     history: { state: null, replaceState: ignore },
     navigator: { languages: [], userAgent: "" },
     setTimeout: ignore,
+    setInterval: ignore,
     requestAnimationFrame: ignore,
     cancelAnimationFrame: ignore,
     getComputedStyle: () => ({ fontSize: "16px", fontFamily: "sans-serif", getPropertyValue: () => MONO }),
