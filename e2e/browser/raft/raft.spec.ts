@@ -109,6 +109,7 @@ test.describe("at Auto", () => {
       "n5 asks for votes",
       "waiting for votes",
       "n5 leads, and sends a no-op",
+      "n5 leads, and commits a no-op",
     ]);
     const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
     expect(words.length, words.join(" ")).toBeLessThanOrEqual(195);
