@@ -54,7 +54,7 @@ export function cardModel(
   const no = [base.no, rivals || (hasExpired ? own.hasExpired : "")].join(own.space).trim();
   const { entry } = termsOf(lab, lang);
   const waits = waitingText(lab, row, own, entry);
-  const wakes = watchesOrphan(lab, row) ? own.wakesWhenOrphan : own.wakesWhen;
+  const watches = watchesOrphan(lab, row) ? own.watchesOrphan : own.watchesEntry;
   // The sandbox names tokens and rivals, which a story leaves to its narration.
   const strings = {
     ...base,
@@ -69,7 +69,7 @@ export function cardModel(
       ...(waits !== null && { waits }),
       ...(client.setback?.wasWorking === false && { lost: base.lab.gaveUp }),
     },
-    lab: { ...base.lab, watches: (who: string): string => wakes(who, entry) },
+    lab: { ...base.lab, watches: (who: string): string => watches(who, entry) },
   };
   const card = cardWith(strings);
   const [belief, truth] = card.text;
