@@ -66,10 +66,20 @@ it.each([
 
 it("a hold of Redlock outlasts a minority's crash, which erases that server's key", async () => {
   const lab = labOf("redlock", "published", [who(0)], { work: 5 * SECOND, ttl: 10 * SECOND }, { servers: 5 });
-  const crashes = [N1, N2].map((process) => ({ type: "crash", process }) as const);
-  const [, today] = await partsAfter(labRunConfig(lab), 1, ...crashes);
-  expect(today?.lab?.fields.held?.at(-1)?.to).toBeNull();
-  expect(today?.lab?.fields.copies).toEqual({ n3: "c1", n4: "c1", n5: "c1" });
+  const run = new Run({ seed: 1, config: labRunConfig(lab) }, [], undefined, ALL_SYSTEMS);
+  const commands: Command[] = [
+    { type: "crash", process: N1 },
+    { type: "restart", process: N1 },
+    { type: "crash", process: N2 },
+    { type: "crash", process: N3 },
+  ];
+  await run.advance(6 * SECOND);
+  for (const [i, command] of commands.entries()) {
+    expect(run.command(command)).toBeNull();
+    await run.advance((6.25 + i / 4) * SECOND);
+  }
+  const { held, copies } = run.keyframe().parts?.lab?.fields ?? {};
+  expect([held?.at(-1)?.to, copies]).toEqual([null, { n4: "c1", n5: "c1" }]);
 });
 
 it("a hold of Redlock ends when its keys expire on paused servers", async () => {
