@@ -112,6 +112,10 @@ export function hasLapsed(lab: LabView, { state, liveness, loss, identity }: Lab
 export const isInWait = ({ replicasAwaited }: LabView, { threads }: LabClientView): boolean =>
   replicasAwaited !== undefined && threads.some(({ step }) => step === "wait");
 
+/** Whether a PostgreSQL client has been granted the lock, and may not begin until it has drawn its fencing token. */
+export const awaitsToken = ({ standing, threads }: LabClientView): boolean =>
+  standing === "unaware" && threads.some(({ step }) => step === "token");
+
 /** The clients that wait for another's turn to end, with those in the queue first. */
 export function waitersOf(lab: LabView): { readonly waiters: readonly ProcessId[]; readonly areQueued: boolean } {
   const rows = rowsOf(lab).filter(

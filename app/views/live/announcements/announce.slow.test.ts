@@ -9,7 +9,7 @@ import { stated } from "../../picture/headline/stated.ts";
 import { ScriptedRun } from "../../picture/testing.ts";
 import { drawnSystemOf } from "../../picture/by-system.ts";
 import { latestWrite, stageLostWrite } from "../stack/staged/lost-write.ts";
-import { announce, type Heard, isUndone } from "./announce.ts";
+import { announce, type Heard, isSuperseded, isUndone } from "./announce.ts";
 import { hasNumber, sentencesOf } from "./sentences.ts";
 
 beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
@@ -157,4 +157,20 @@ it("a commit is withdrawn when its write is staged to be lost, and when another 
   await stageLostWrite(scripted.player, latestWrite(scripted.run.commands, scripted.view.at)!);
   expect(isUndone(committed, { ...now(), frozen: committed.view })).toBe(false);
   expect(isUndone(committed, now())).toBe(true);
+});
+
+it.each([
+  ["A takes the lock. No client waits for it.", "B and C are queued.", true],
+  ["A takes the lock. No client waits for it.", "No client waits for it.", false],
+  ["A takes the lock.", "B and C are queued.", false],
+])("“%s” beside the detail “%s” is withdrawn: %s", (text, later, expected) => {
+  const state = emptyRunState("announce");
+  const withDetail = (detail: string) => ({
+    state,
+    view: state.view,
+    headline: { title: "A holds the lock.", detail },
+    clientStep: null,
+    isInDebugger: false,
+  });
+  expect(isSuperseded(text, withDetail("No client waits for it."), withDetail(later))).toBe(expected);
 });

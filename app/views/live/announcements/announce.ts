@@ -71,6 +71,12 @@ export function isUndone(announcedIn: RunState, { spec, view, frozen }: RunState
   return spec !== announcedIn.spec || isBefore(frozen ?? view, announcedIn.view);
 }
 
+/** Whether an announcement has a sentence from the headline of its time that the headline no longer has. */
+export function isSuperseded(text: string, then: Moment, now: Moment): boolean {
+  const [said, current] = [sentencesOf(text), headlineSentences(now)];
+  return headlineSentences(then).some((sentence) => said.includes(sentence) && !current.includes(sentence));
+}
+
 /** What a run has done before it is first seen is no news, unless the user has caused it. */
 function startOf(moment: Moment): Heard {
   const [firstAction = Infinity] = moment.state.actionTimes;

@@ -5,9 +5,9 @@ import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { isSteppedByLines } from "../../../playback/live/line-steps.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
-import { readRunState, type RunState } from "../../../playback/store/run-state.ts";
+import { readRunState } from "../../../playback/store/run-state.ts";
 import { useStepNote } from "../debugger/step-note.ts";
-import { announce, type Heard, isUndone, type Moment } from "./announce.ts";
+import { announce, type Heard, isSuperseded, isUndone, type Moment } from "./announce.ts";
 
 /** A browser passes on only the last of several quick changes, so the news of a playing run is collected for this long. */
 const COLLECTED_MS = 500;
@@ -19,7 +19,7 @@ interface Latest {
   readonly serial: number;
   readonly text: string;
   /** The run when the text was announced. */
-  readonly state?: RunState;
+  readonly moment?: Moment;
 }
 
 export default function Announcer({ headline }: Pick<Moment, "headline">) {
@@ -32,7 +32,7 @@ export default function Announcer({ headline }: Pick<Moment, "headline">) {
   const clientStep = useStepNote();
   const [latest, setLatest] = useState<Latest>({ serial: 0, text: "" });
   // A reader can come back to the region, so it must not keep what is no longer true.
-  const isOutdated = useRunState((state) => latest.state !== undefined && isUndone(latest.state, state));
+  const isOutdated = useRunState((state) => latest.moment !== undefined && isUndone(latest.moment.state, state));
   if (isOutdated) setLatest({ serial: latest.serial, text: "" });
 
   const update = useEffectEvent((): void => {
@@ -43,7 +43,9 @@ export default function Announcer({ headline }: Pick<Moment, "headline">) {
     const moment = { state, view, headline, clientStep, isInDebugger };
     const { text, heard } = announce(heardFrom.get(player), moment, language);
     heardFrom.set(player, heard);
-    if (text !== "") setLatest(({ serial }) => ({ serial: serial + 1, text, state }));
+    if (text !== "") setLatest(({ serial }) => ({ serial: serial + 1, text, moment }));
+    else if (latest.moment && isSuperseded(latest.text, latest.moment, moment))
+      setLatest({ serial: latest.serial, text: "" });
   });
 
   useEffect(() => {

@@ -12,6 +12,7 @@ const HELD: LockSummary = {
   waiters: [B],
   areQueued: true,
   awaited: 0,
+  isTokenAwaited: false,
   overlap: null,
   lost: 0,
   refused: 0,

@@ -36,9 +36,10 @@ export function stateText(language: Language, summary: LockSummary): Text {
 export const wentWrong = ({ overlap, staleWriter, miscount }: LockSummary): boolean =>
   overlap !== null || staleWriter !== null || miscount !== null;
 
-function verdictText({ lang, find }: Language, { verdict, awaited, lab }: LockSummary): string {
+function verdictText({ lang, find }: Language, { verdict, awaited, isTokenAwaited, lab }: LockSummary): string {
   const messages = LOCK_MESSAGES[lang];
   if (verdict.is === "unaware" && awaited > 0) return messages.verdictInWait(clientName(verdict.id), awaited);
+  if (verdict.is === "unaware" && isTokenAwaited) return messages.verdictAwaitsToken(clientName(verdict.id));
   switch (verdict.is) {
     case "overlap":
       return messages.verdict.overlap(verdict.believers.map(clientName));

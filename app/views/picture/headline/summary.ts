@@ -8,7 +8,7 @@ import {
   share,
   updatesLost,
 } from "../../../../engine/index.ts";
-import { isInWait, type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
+import { awaitsToken, isInWait, type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
 import type { Speed } from "../../../shared/speed.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
@@ -16,6 +16,8 @@ export interface LockSummary {
   readonly verdict: LockVerdict;
   /** How many replicas the client with the key still waits for. It is not unaware of its key then. */
   readonly awaited: number;
+  /** Nor is a holder that waits only for its fencing token. */
+  readonly isTokenAwaited: boolean;
   readonly waiters: readonly ProcessId[];
   /** Every waiter has an entry in the servers' queue, rather than polling. */
   readonly areQueued: boolean;
@@ -52,6 +54,7 @@ export function summaryOf(lab: LabView, at: Micros, incident: ResourceWrite | nu
     awaited: lab.clients.some((one) => one.standing === "unaware" && isInWait(lab, one))
       ? (lab.replicasAwaited ?? 0)
       : 0,
+    isTokenAwaited: lab.clients.some(awaitsToken),
     ...waitersOf(lab),
     overlap,
     // A new believer overlaps with each of the earlier ones.

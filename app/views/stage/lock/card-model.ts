@@ -2,7 +2,14 @@
 import { type Account, clientName, isDown, type LabClientView, type LabView } from "../../../../engine/index.ts";
 import { DECLARED, sampleOf } from "../../../../engine/api/lock-labs.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { isInWait, isQueueEntry, type LockRow, rowsOf, standsForClient } from "../../../shared/view/lock-facts.ts";
+import {
+  awaitsToken,
+  isInWait,
+  isQueueEntry,
+  type LockRow,
+  rowsOf,
+  standsForClient,
+} from "../../../shared/view/lock-facts.ts";
 import { cardOf, type CardStrings, type ClientCard } from "./card-text.ts";
 import { STORY_MESSAGES } from "../words/messages.ts";
 import { stringsFor } from "../words/prizes.ts";
@@ -62,7 +69,7 @@ export function cardModel(
     no,
     expired: (): string => no,
     nextInLine: rivals,
-    notToldYet: isInWait(lab, client) ? own.inWait : base.notToldYet,
+    notToldYet: isInWait(lab, client) ? own.inWait : awaitsToken(client) ? own.awaitsToken : base.notToldYet,
     // A client may give up before it has waited, if it gets no lease.
     says: {
       ...base.says,
