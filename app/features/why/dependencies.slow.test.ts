@@ -98,7 +98,7 @@ describe("an answer", () => {
         "n3 starts a disk write that is still unfinished 1.7 s later.",
         "n4 has not won after …, and asks again.",
         "n4 has only its own vote.",
-        "Replayed without this fault, it does not happen: n5 crashed. It also needs some of these faults, but no single one: n1 slow disk, n2 slow disk, n3 slow disk.",
+        "Replayed without this fault, it does not happen at this time: n5 crashed. It also needs some of these faults, but no single one: n1 slow disk, n2 slow disk, n3 slow disk.",
       ]
     `);
   });
@@ -115,7 +115,7 @@ describe("an answer", () => {
         "A crashes.",
         "n2 crashes.",
         "n3 is paused.",
-        "Replayed without any one of these faults, it does not happen: n2 crashed, n3 paused.",
+        "Replayed without any one of these faults, it does not happen at this time: n2 crashed, n3 paused.",
       ]
     `);
   });
@@ -130,7 +130,7 @@ describe("an answer", () => {
         "A gets the lock.",
         "A is paused.",
         "A’s TTL runs out. It loses the lock.",
-        "Replayed without this fault, it does not happen: A paused.",
+        "Replayed without this fault, it does not happen at this time: A paused.",
       ]
     `);
   });
@@ -145,7 +145,7 @@ describe("an answer", () => {
         "A is paused.",
         "The new leader n3 restarts every lease. This one now has 16 s left.",
         "A’s TTL runs out. It loses the lock.",
-        "Replayed without this fault, it does not happen: A paused.",
+        "Replayed without this fault, it does not happen at this time: A paused.",
       ]
     `);
   });
@@ -160,19 +160,19 @@ describe("an answer", () => {
         "B crashes.",
         "The lease is valid for … from here. No renewal follows.",
         "B’s lease expires. It never used the lock.",
-        "Replayed without this fault, it does not happen: B crashed.",
+        "Replayed without this fault, it does not happen at this time: B crashed.",
       ]
     `);
   });
 
   it("for a lost update depends on the pause", async () => {
     expect((await ask(runOf("pause-open-write"), { about: "lost-write" })).at(-1)).toMatchInlineSnapshot(
-      `"Replayed without this fault, it does not happen: A paused."`,
+      `"Replayed without this fault, it does not happen at this time: A paused."`,
     );
   });
   it("for Figure 8 depends on the disabled safety rule", async () => {
     expect((await ask(runOf("figure-8"), { about: "breach" })).at(-1)).toMatchInlineSnapshot(
-      `"Replayed without any one of these faults, it does not happen: settings changed, n1 isolated, n1 crashed, cut, n2 crashed, n1 crashed."`,
+      `"Replayed without any one of these faults, it does not happen at this time: settings changed, n1 isolated, n1 crashed, cut, n2 crashed, n1 crashed."`,
     );
   });
 });

@@ -41,7 +41,9 @@ test("the sandbox explains why there is no leader; keys and clicks seek, and the
   const view = page.getByRole("dialog", { name: "Space-time" });
   await expect(view.getByRole("heading")).toHaveText("Why is there no leader?");
   await expect(view.getByRole("listitem").first()).toHaveText(`The leader, ${id}, crashes.`);
-  await expect(view.getByText(`Replayed without this fault, it does not happen: ${id} crashed`)).toBeVisible();
+  await expect(
+    view.getByText(`Replayed without this fault, it does not happen at this time: ${id} crashed`),
+  ).toBeVisible();
 
   const diagram = view.getByRole("application");
   await diagram.press("0");

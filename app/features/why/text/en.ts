@@ -145,9 +145,9 @@ export const EN = {
   faults: {
     checking: "Replaying the run without each fault…",
     outside: "An external client took part in this run, so it cannot be replayed without its faults.",
-    none: "This also happens when the run is replayed without its faults.",
+    none: "Replayed without its faults, the run has the same outcome at about this time, perhaps for another reason.",
     needed: (list: string, count: number) =>
-      `Replayed without ${count === 1 ? "this fault" : "any one of these faults"}, it does not happen: ${list}.`,
+      `Replayed without ${count === 1 ? "this fault" : "any one of these faults"}, it does not happen at this time: ${list}.`,
     redundant: (list: string, also: boolean) =>
       `It ${also ? "also " : ""}needs some of these faults, but no single one: ${list}.`,
     incomplete: "The run is too long, or has too many faults, to check them all.",

@@ -119,8 +119,9 @@ export const ZH: typeof EN = {
   faults: {
     checking: "正在逐个去掉故障并重放…",
     outside: "这次运行有真实程序参与，无法去掉故障重放。",
-    none: "去掉所有故障重放，这件事仍会发生。",
-    needed: (list, count) => `去掉${count === 1 ? "这个故障" : "以下任何一个故障"}重放，这件事就不会发生：${list}。`,
+    none: "去掉所有故障重放，此时的结果仍然相同，但原因可能不同。",
+    needed: (list, count) =>
+      `去掉${count === 1 ? "这个故障" : "以下任何一个故障"}重放，这件事就不会在此时发生：${list}。`,
     redundant: (list, also) => `它${also ? "还" : ""}需要以下故障中的一部分，但单独去掉哪一个都不影响：${list}。`,
     incomplete: "运行太长或故障太多，没能全部检查。",
     at: (fault, time) => `${fault}（${time}）`,

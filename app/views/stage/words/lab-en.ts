@@ -5,7 +5,7 @@ export const LAB_EN = {
   gaveUp: "I give up.",
   failed: "I got an error.",
   crashed: "Crashed.",
-  stillHas: (left: number | null): string => (left === null ? "Still the holder." : `Lease expires in ${left} s.`),
+  stillHas: (left: number | null): string => (left === null ? "Holder on the servers." : `Lease expires in ${left} s.`),
   unknown: "The servers do not show it.",
   otherLock: "Yes, a different lock.",
   forgotten: "No. The servers have lost it.",
