@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { ProcessId } from "../../../engine/index.ts";
 import { FENCING } from "../../../engine/story/scripts/locks/fencing.ts";
+import { LEASE } from "../../../engine/story/scripts/locks/lease.ts";
 import { replayOf } from "../../../scripts/test/replays.ts";
 import { computeInPage } from "../testing.ts";
 import { backMove, nextMove } from "./moves.ts";
-import { knownUntil, predictionResult, shownAnswer, shownQuestion } from "./predictions.ts";
+import { isQuestionIn, knownUntil, predictionResult, shownAnswer, shownQuestion } from "./predictions.ts";
 import { Presentation } from "./presentation.ts";
 import { holdsAt } from "../../../engine/story/facts.ts";
 import { ReplayPlayer } from "./replay-player.ts";
@@ -112,6 +113,20 @@ describe.each([true, false])("a lesson with autoplay %s", (autoplay) => {
     await player.dispatch({ type: "crash", process: "n2" as ProcessId });
     expect(player.state.chapter.missed).toEqual([]);
   });
+});
+
+it("a fault before a question does not tell the events that lead up to its answer", async () => {
+  const player = new ReplayPlayer({ story: LEASE, replay: replayOf(LEASE) }, computeInPage, {
+    asks: true,
+    autoplay: false,
+  });
+  const question = player.openQuestion()!;
+  await player.reach(question - 1);
+  player.showStill(player.state.scene);
+  await player.dispatch({ type: "crash", process: "n3" as ProcessId });
+  const { chapter } = player.state;
+  expect(chapter.scenes.at(-1)?.title[0]).toBe("You crashed n3.");
+  expect(isQuestionIn(chapter, player.openQuestion())).toBe(true);
 });
 
 it("Play shows the question and its answer without a click", () => {

@@ -28,6 +28,11 @@ export function openQuestion({ scenes }: StoryScript, { furthest }: ReplayState)
   return open < 0 ? undefined : open;
 }
 
+/** Whether a question belongs to this chapter, even if the reader's run does not reach it. */
+export function isQuestionIn({ scenes, missed }: Chapter, question: number | undefined): boolean {
+  return question !== undefined && (missed.includes(question) || scenes.some(({ index }) => index === question));
+}
+
 /** Whether a reader's action has made the run unfit for a question that lies ahead. The run may still answer it. */
 export function losesQuestion({ scenes, missed }: Chapter, { userActions }: Replay, question: number): boolean {
   const answer = scenes.find(({ index }) => index === question);

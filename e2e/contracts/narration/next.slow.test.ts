@@ -54,11 +54,18 @@ it("a skipped turn is not the reader's answer, and is asked again after Back", a
   expect(player.state).toMatchObject({ isTurnSkipped: false, chapter: { waits: false } });
 });
 
+it.each(["c1", "c2"])("a turn for two clients is not set once %s has crashed", async (client) => {
+  const player = playerOf("redis-lock");
+  await player.show(1);
+  await player.dispatch(crash(client));
+  expect(player.state.chapter.scenes.filter(({ turn }) => turn)).toEqual([]);
+});
+
 it("a turn that an earlier fault has spoiled says so, and Show me still solves it", async () => {
   const spoiled = async () => {
     const player = playerOf("redis-lock");
     await player.show(1);
-    await player.dispatch(crash("c2"));
+    await player.dispatch(crash("s1"));
     await player.show(player.state.chapter.scenes.findIndex(({ turn }) => turn));
     return player;
   };

@@ -79,7 +79,7 @@ export const REDIS_LOCK: ScriptedStory = {
           always({ is: "kept", who: A, on: [N1] }),
           always({ is: "primary", who: N1 }),
           always({ is: "unreachable", who: N2, from: N1 }),
-          always(runs(N2)),
+          always(all(runs(N2), runs(A), runs(B))),
         ],
         show: "stack",
         turn: {
