@@ -48,7 +48,7 @@ test("an expired key gives its time by the page's clock, which counts from the s
   page,
 }) => {
   await page.goto(`/#${await linkAfter("run program=redlock-published; at 1; pause A; at 12")}`);
-  const ending = page.getByText(/^expired at /);
+  const ending = page.getByText(/^expired; gone at /);
   const expiredAt = Number(/[\d.]+/.exec(await ending.innerText())?.[0]);
   // The key lives for 10 s, and the link opens 12 s after the clients have started.
   expect((await virtualTime(page)) - expiredAt).toBeCloseTo(2, 0);

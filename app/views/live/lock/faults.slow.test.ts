@@ -6,8 +6,7 @@ import { accountFor } from "../../../shared/view/facts.ts";
 import { stateText } from "../../picture/headline/lock-text.ts";
 import { summaryOf } from "../../picture/headline/summary.ts";
 import { ScriptedRun } from "../../picture/testing.ts";
-import { cardModel, clientRows } from "../../stage/lock/card-model.ts";
-import { endOfHold } from "./queue.tsx";
+import { cardModel, clientRows, statusText } from "../../stage/lock/card-model.ts";
 
 beforeAll(() => loadLang("en"));
 
@@ -32,11 +31,14 @@ it("the holder of an advisory lock knows of it while it waits for its token", as
   expect(cardModel(en, lab, accountFor(view), clientRows(lab)[0]!, null).text[1]).toMatch(/waits for its token/);
 });
 
-it("a Kubernetes Lease has expired when its countdown ended, and not when it was taken over", async () => {
-  const run = await ScriptedRun.of("run program=kube-lease-published; at 1; pause A; at 2");
-  const countsDownTo = run.view.lab!.queue[0]!.expiresAt;
-  await run.do("at 25");
-  const hold = run.view.lab!.held[0]!;
-  expect(endOfHold(hold)).toBe(countsDownTo);
-  expect(hold.to).toBeGreaterThan(endOfHold(hold));
+it("a client that has given up and exited is not unlocking", async () => {
+  const { view } = await ScriptedRun.of("run program=kube-lease-published; at 2; cut A n1 n2 n3; at 15");
+  expect(view.lab!.clients[0]).toMatchObject({ state: "gave-up", standing: "abandoned" });
+});
+
+it.each(["etcd-uses-mended", "optimistic-published"])("no client of %s is said to hold a lock", async (program) => {
+  const { view } = await ScriptedRun.of(`run program=${program}; at 1`);
+  const rows = clientRows(view.lab!);
+  expect(rows.map(({ client }) => client.standing)).toContain("holder");
+  expect(rows.map((row) => statusText(languageOf("en"), row)).join()).not.toMatch(/hold/);
 });

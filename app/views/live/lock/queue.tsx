@@ -6,7 +6,6 @@ import {
   isDown,
   type LabClientView,
   type LabView,
-  type Micros,
   type ProcessId,
   type QueuePlace,
   withClientNames,
@@ -117,12 +116,6 @@ export function lostHoldOf({ held, goal }: LabView, client: LabClientView | null
   return held.findLast(({ identity, to }) => identity === client.identity && to !== null);
 }
 
-/** A lease expires when its time runs out, although the servers may keep its entry for longer. */
-export function endOfHold({ ending, leases, to }: Hold): Micros {
-  const expiresAt = ending === "expired" ? leases?.at(-1)?.expiresAt : null;
-  return Math.min(expiresAt ?? Infinity, to ?? 0);
-}
-
 function LostEntry({ lab, row: { client }, system }: Pick<Props, "lab" | "system"> & { readonly row: LockRow }) {
   const [{ seconds }, messages, { endings }] = [useLanguage(), useMessages(LOCK_MESSAGES), useMessages(LANE_MESSAGES)];
   const origin = useRunState(originOf);
@@ -146,7 +139,7 @@ function LostEntry({ lab, row: { client }, system }: Pick<Props, "lab" | "system
         </p>
       )}
       <p className={css["ending"]}>
-        {messages.endedAt(endings[hold.ending ?? "deleted"], seconds(endOfHold(hold) - origin, 1))}
+        {messages.endedAt(endings[hold.ending ?? "deleted"], seconds((hold.to ?? 0) - origin, 1))}
       </p>
     </li>
   );

@@ -19,11 +19,16 @@ import { termsOf } from "./terms.ts";
 /** A comparison that a lock program makes, in the client's words. */
 export type Question = keyof LockMessages["questions"];
 
-export type ClientRow = LockRow & { readonly client: LabClientView };
+/** `isLockless`: the clients use no lock, so none of them holds one. */
+type StatusRow = LockRow & { readonly isLockless?: true };
+
+export type ClientRow = StatusRow & { readonly client: LabClientView };
 
 /** One row for each client, in the order of their names. */
 export function clientRows(lab: LabView): ClientRow[] {
-  const rows = rowsOf(lab);
+  const rows: readonly StatusRow[] = hasLock(lab)
+    ? rowsOf(lab)
+    : rowsOf(lab).map((row) => ({ ...row, isLockless: true }));
   return lab.clients.flatMap(
     ({ id }) => rows.find((row): row is ClientRow => row.client?.id === id && standsForClient(row)) ?? [],
   );
@@ -113,12 +118,13 @@ function rivalsText(own: LockMessages, lab: LabView, place: number | null, { id,
 }
 
 /** A few words on a row's part in the lock, for its accessible name. */
-export function statusText({ lang }: Language, { client, place, holds, watches }: LockRow): string {
+export function statusText({ lang }: Language, { client, place, holds, watches, isLockless }: StatusRow): string {
   const messages = LOCK_MESSAGES[lang];
   if (place?.remark !== undefined) return messages.remarks[place.remark];
   if (client === null) return holds ? messages.standings.holder : messages.states.waiting;
   const { liveness, standing, state } = client;
   if (isDown(liveness)) return messages.crashed;
+  if (isLockless) return messages.states[client.shownState ?? state];
   if (standing === "holder" || standing === "stale-holder" || standing === "other-lock" || standing === "unaware")
     return messages.standings[standing];
   return state === "waiting" && watches

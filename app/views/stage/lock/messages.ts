@@ -53,7 +53,8 @@ const EN = {
   variant: "Program",
   listed: "listed",
   left: (time: string) => `${time} left`,
-  endedAt: (ending: string, time: string) => `${ending} at ${time}`,
+  /** The servers may remove an entry long after it has expired. */
+  endedAt: (ending: string, time: string) => `${ending}; gone at ${time}`,
   noExpiry: "none",
   stopped: "no timer",
   perServer: "per server",
@@ -94,7 +95,7 @@ const EN = {
   inWait: "It has its OK, and is blocked in WAIT.",
   blocksItself: "Its old lock blocks it.",
   heldBy: (who: string) => `${who} holds it.`,
-  heldByOrphan: (who: string) => `${who}’s earlier attempt holds it.`,
+  heldByOrphan: (who: string) => `What ${who} left behind holds it.`,
   file: "Shared file",
   counter: {
     file: "Shared counter",
@@ -231,7 +232,7 @@ const ZH: typeof EN = {
   variant: "程序",
   listed: "已注册",
   left: (time) => `剩余 ${time}`,
-  endedAt: (ending, time) => `${time}时${ending}`,
+  endedAt: (ending, time) => `${ending}，${time}时消失`,
   noExpiry: "无",
   stopped: "无人计时",
   perServer: "各自计时",
@@ -266,7 +267,7 @@ const ZH: typeof EN = {
   inWait: "它已得到 OK，正阻塞在 WAIT 上。",
   blocksItself: "被自己遗留的锁挡住了。",
   heldBy: (who) => `锁由 ${who} 持有。`,
-  heldByOrphan: (who) => `锁被 ${who} 之前的一次尝试占着。`,
+  heldByOrphan: (who) => `锁被 ${who} 遗留的记录占着。`,
   file: "共享文件",
   counter: {
     file: "共享计数器",

@@ -24,7 +24,7 @@ export function clientClaims(view: Mirror, { truth, queue }: Known): Claim[] {
     const who = clientName(row.client.id);
     const { text, isTrue, isDown } = cardModel(languageOf("en"), lab, accountFor(view), row, null);
     const belief = truth.believers.has(who) ? who === first?.owner : undefined;
-    const rival = /\b(\w)(?:’s earlier attempt)? holds it/.exec(text[1])?.[1];
+    const rival = /\b(\w)(?: left behind)? holds it/.exec(text[1])?.[1];
     const isRight = isTrue === belief && isDown === truth.crashed.has(who) && (rival ?? first?.owner) === first?.owner;
     return [[`the close-up’s card of ${who}: ${text.join(" ")}`, isRight]];
   });
