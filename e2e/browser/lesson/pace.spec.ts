@@ -37,7 +37,8 @@ const DECISIVE: [id: string, scene: number, says: string, ...shows: (string | Re
 ];
 
 test.describe("after Next", () => {
-  test.use({ frameClock: FAST });
+  // In the system's wider font, some labels give way to shorter ones.
+  test.use({ frameClock: FAST, hasInter: true });
 
   for (const [id, scene, says, ...shows] of DECISIVE)
     test(`${id} rests in scene ${scene} on what its caption says`, {
