@@ -47,11 +47,12 @@ for (const [input, press] of Object.entries(INPUTS))
           if (scenes[n]!.ask) {
             await expect(nextButton(page)).toHaveText("Next: Skip the question");
             await expect(page.getByRole("group", { name: "Your prediction" })).toBeInViewport({ ratio: 1 });
-            // The page ignores the second tap of a double tap here, and two of the test's taps can count as one.
-            await expect(async () => {
+            const skip = async () => {
               await press(nextButton(page));
-              await expect(nextButton(page)).not.toHaveText("Next: Skip the question", { timeout: 3_000 });
-            }).toPass();
+              await expect(nextButton(page)).not.toHaveText("Next: Skip the question");
+            };
+            // The page ignores the second tap of a double tap here, and two quick taps of the test can form one.
+            await (input === "touch" ? expect(skip).toPass() : skip());
           }
           await expect(position(page)).toContainText(`Scene ${n + 1} of ${scenes.length}`);
           await expect(sceneOf(page)).not.toContainText("✓");
