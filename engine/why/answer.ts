@@ -90,6 +90,7 @@ export interface Sentences {
   overwrites: WithTwoProcesses & Entry;
   lastRenewal: WithSpan;
   leaseCounted: { readonly span: Micros };
+  grantedOverdue: WithProcess;
   leaseRestarted: WithSpan;
   untilDeadline: WithSpan;
   deadlinePasses: WithProcess;

@@ -89,6 +89,8 @@ function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undef
   const last = leases.findLast(({ expiresAt }) => expiresAt !== null);
   if (last === undefined) return undefined;
   const [at, span] = [last.from, (last.expiresAt ?? 0) - last.from];
+  // A waiter's lease may run out just before the holder's key is deleted.
+  if (span <= 0) return { at, lane, phrase: { kind: "grantedOverdue", who: reader.id(lane) } };
   const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leader" && from === at);
   if (leadership !== undefined)
     return { at, lane: leadership.lane, phrase: { kind: "leaseRestarted", who: reader.id(leadership.lane), span } };

@@ -1,6 +1,5 @@
 /** Suggests the "Why?" questions that apply to a run. */
 import type { Micros } from "../base/units.ts";
-import type { ChartBand } from "../chart/chart.ts";
 import type { AnswerPhrase, Question } from "./answer.ts";
 import { entryLostBy, entryLostInViolation } from "./entries.ts";
 import { expiryTitle, grantAt, writeBefore } from "./locks.ts";
@@ -11,7 +10,10 @@ export interface SuggestedQuestion {
   readonly question: Question;
 }
 
-/** One question per kind, most severe first: about the latest occurrence from `since` to `now`, or else the next. */
+/**
+ * One question per kind, most severe first: about the latest occurrence from `since` to `now`, or else the next.
+ * A question in the present tense is offered only while its state lasts.
+ */
 export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 0): SuggestedQuestion[] {
   const { bands, account, grants, notes, timers, violation } = reader.chart;
   const near = <Item>(items: readonly Item[], atOf: (item: Item) => Micros): Item | undefined =>
@@ -20,11 +22,6 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     near(
       notes.filter((note) => note.what === what),
       ({ at }) => at,
-    );
-  const begun = (kind: ChartBand["kind"]) =>
-    near(
-      bands.filter((band) => band.kind === kind),
-      ({ from }) => from,
     );
   const of = (event: number, at: Micros, title: AnswerPhrase): SuggestedQuestion => ({
     title,
@@ -40,7 +37,11 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     ({ to }) => to,
   );
   const [cut, refusal, resigned] = [noted("truncated"), noted("vote-refused"), noted("stepped-down")];
-  const [belief, leadership, primary] = [begun("holder"), begun("leader"), begun("primary")];
+  const leadership = near(
+    bands.filter(({ kind }) => kind === "leader"),
+    ({ from }) => from,
+  );
+  const [belief, primary] = [reader.bandsAt(now, "holder").at(-1), reader.bandsAt(now, "primary").at(-1)];
   const victim = late && writeBefore(reader, late);
   const forgotten = entryLostInViolation(reader);
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
@@ -64,11 +65,13 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
         title: { kind: "whyNoLeader" },
         question: { about: "leader", at: now },
       },
-    belief &&
-      of(belief.began, belief.from, {
-        kind: grantAt(reader, belief.lane, belief.from) ? "whyHolds" : "whyBelieves",
+    belief && {
+      title: {
+        kind: [belief.from, now].every((at) => grantAt(reader, belief.lane, at)) ? "whyHolds" : "whyBelieves",
         who: reader.id(belief.lane),
-      }),
+      },
+      question: { about: "process", id: reader.id(belief.lane), at: now },
+    },
     expired && {
       title: expiryTitle(reader, expired),
       question: { about: "expiry", at: expired.to, name: expired.identity ?? "" },

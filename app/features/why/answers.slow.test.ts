@@ -198,7 +198,9 @@ describe.each(["figure-8", "pause-fenced-write", "waiter-dies-zookeeper-publishe
     it("answers and draws each suggested question under its title", async () => {
       const run = runOf(id);
       const model = await inquiryInto(run);
-      for (const { title, question } of suggestionsAt(present(model.state.charted, "a chart").reader, run.until)) {
+      const { reader } = present(model.state.charted, "a chart");
+      const firstHeld = reader.chart.bands.find(({ kind }) => kind === "holder")?.from ?? 0;
+      for (const { title, question } of [firstHeld, run.until].flatMap((now) => suggestionsAt(reader, now))) {
         await model.ask(question);
         expect(model.state.answer?.title).toEqual(title);
         expect(model.state.answer?.claim?.holdsIn(present(model.state.charted, "a chart").reader)).toBe(true);

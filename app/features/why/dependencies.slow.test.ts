@@ -9,6 +9,7 @@ import {
   explain,
   type Question,
   REPLAYS_MAX,
+  suggestionsAt,
 } from "../../../engine/api/explain.ts";
 import { type Command, MS, present, type ProcessId, SECOND } from "../../../engine/index.ts";
 import { rerunCommands, type TimedCommand } from "../../../engine/run/rerun.ts";
@@ -78,6 +79,20 @@ function queued() {
   const [follower = "", other = ""] = ["n1", "n2", "n3"].filter((id) => id !== leader);
   return { at, leader, follower, other };
 }
+
+it.each([
+  ["paused", pause("c1"), ["whyHolds c1", "whyBelieves c1"]],
+  ["crashed", crash("c1"), ["whyHolds c1", undefined]],
+])("no suggestion says that a %s client holds a lock that it has lost", (_, fault, titles) => {
+  const { at } = queued();
+  const run = runWith("three-clients-mended", at, 30, [fault, crash("c2"), crash("c3")]);
+  const reader = new ChartReader(chartOf(run));
+  const suggested = (now: number) =>
+    suggestionsAt(reader, now)
+      .map(({ title }) => `${title.kind} ${"who" in title ? title.who : ""}`)
+      .find((title) => /^why(?:Holds|Believes)/u.test(title));
+  expect([at - MS, run.until - MS].map(suggested)).toEqual(titles);
+});
 
 describe("an answer", () => {
   it("names the slow disks that keep a leader from being elected, and counts only votes that arrived", async () => {
@@ -161,6 +176,21 @@ describe("an answer", () => {
         "The lease is valid for … from here. No renewal follows.",
         "B’s lease expires. It never used the lock.",
         "Replayed without this fault, it does not happen at this time: B crashed.",
+      ]
+    `);
+  });
+
+  it("says that a waiter's lease had run out before the lock passed to it", async () => {
+    const { at } = queued();
+    const run = runWith("three-clients-mended", at, 30, [pause("c2"), crash("c1")]);
+    expect(await ask(run, { about: "expiry" })).toMatchInlineSnapshot(`
+      [
+        "Why did B’s lease expire?",
+        "No renewal reached the servers in time.",
+        "B is paused.",
+        "B’s lease expires. It never used the lock.",
+        "The lock passes to B, whose time has already run out.",
+        "Replayed without this fault, it does not happen at this time: B paused.",
       ]
     `);
   });

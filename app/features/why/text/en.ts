@@ -95,6 +95,7 @@ const says: PhraseStrings = {
   overwrites: ({ who, other, entry }) => `${who} adopts ${other}’s log, and drops ${entry}.`,
   lastRenewal: ({ who, span }) => `${who}’s lock is valid for ${span} from here. No renewal follows.`,
   leaseCounted: ({ span }) => `The lease is valid for ${span} from here. No renewal follows.`,
+  grantedOverdue: ({ who }) => `The lock passes to ${who}, whose time has already run out.`,
   leaseRestarted: ({ who, span }) => `The new leader ${who} restarts every lease. This one now has ${span} left.`,
   waiterExpires: ({ who }) => `${who}’s lease expires. It never used the lock.`,
   untilDeadline: ({ who, span }) => `${who}’s lock has ${span} left from here.`,

@@ -76,6 +76,7 @@ export const ZH: typeof EN = {
     overwrites: ({ who, other, entry }) => `${who} 以 ${other} 的日志为准，删掉${entry}。`,
     lastRenewal: ({ who, span }) => `${who} 的锁从此刻起有效 ${span}，之后再没续约。`,
     leaseCounted: ({ span }) => `租约从此刻起有效 ${span}，之后再没续约。`,
+    grantedOverdue: ({ who }) => `锁轮到了 ${who}，但它的时间已经用完。`,
     leaseRestarted: ({ who, span }) => `新领导者 ${who} 让所有租约重新计时，这个租约还剩 ${span}。`,
     waiterExpires: ({ who }) => `${who} 的租约过期，它从未用过这把锁。`,
     untilDeadline: ({ who, span }) => `${who} 的锁从此刻起还剩 ${span}。`,

@@ -49,7 +49,7 @@ export const DEBUGGER_MESSAGES = defineMessages({
       "not-started": "not started",
       ready: "ready to step",
       breakpoint: "at a breakpoint",
-      answer: "awaiting a response",
+      answer: "awaiting reply",
       event: "blocked",
       time: "running",
       paused: "paused",

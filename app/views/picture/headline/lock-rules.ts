@@ -29,7 +29,7 @@ const MESSAGES = defineMessages({
     twoLeaders: (id: string) => `Two leaders, and only ${id} can commit.`,
     deposed: (id: string) => `${id} still thinks that it leads, but it reaches no majority.`,
     fails: (who: string) => `${who} tries to take the lock, and fails.`,
-    blocks: (who: string) => `${who} has crashed, but its key is first, and blocks the lock`,
+    blocks: (who: string) => `${who} has crashed, but the lock is assigned to it`,
     unnoticed: "The leader looks for expired leases every 0.5 s, and then revokes them through the log.",
     revoking: (who: string, index: number) =>
       `The leader proposed its revocation as entry ${index}. ${who}’s key stays until the leader hears that a majority has it.`,
@@ -44,7 +44,7 @@ const MESSAGES = defineMessages({
     twoLeaders: (id) => `两个领导者，只有 ${id} 能提交。`,
     deposed: (id) => `${id} 仍以为自己是领导者，但它连不上多数派。`,
     fails: (who) => `${who} 尝试拿锁，但失败了。`,
-    blocks: (who) => `${who} 已宕机，但它的键排在最前，占着锁`,
+    blocks: (who) => `${who} 已宕机，但锁已分配给它`,
     unnoticed: "领导者每 0.5 秒检查一次到期的租约，再通过日志撤销它们。",
     revoking: (who, index) => `领导者已把撤销提议为条目 ${index}。领导者得知多数派已存下它之前，${who} 的键不会删除。`,
   },

@@ -100,7 +100,7 @@ export const LOCK_RULES: readonly Rule[] = [
     (facts, who) => holds(facts, who) && ["releasing", "gave-up"].includes(facts.truth.states.get(who) ?? ""),
   ],
   [
-    /(\w) has crashed, but (?:still holds the lock on the servers|its key is first, and blocks the lock)/,
+    /(\w) has crashed, but (?:still holds the lock on the servers|the lock is assigned to it)/,
     (facts, who) => holds(facts, who) && facts.truth.crashed.has(who),
   ],
   [
