@@ -92,7 +92,7 @@ export function VerdictStrip({ card, diagnosis, pass, onCard, onWatch }: Props) 
           return (
             <div key={property}>
               <dt>{search.properties[property]}</dt>
-              <dd data-state={verdict}>
+              <dd data-state={verdict} title={`${search.verdicts[verdict]} ${detail}`}>
                 <span aria-hidden>{SIGNS[verdict]}</span> <b>{search.verdicts[verdict]}</b> {detail}
               </dd>
             </div>
