@@ -116,7 +116,7 @@ it.each(SCRIPTS.map(([name, script], i) => [name, script, i] as const))("%s", as
         `an image in ${font}`,
         pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false, labels }, ruler),
       );
-      for (const window of sampleOf(WINDOWS, 3, i)) {
+      for (const window of sampleOf(WINDOWS, 5, i)) {
         const { room } = window;
         const setting = { room, language, ruler, hasControls: true, labels };
         const where = `${window.name} in ${font}`;

@@ -401,7 +401,7 @@ describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
       await player.reach(index);
       for (const language of [languageOf("en"), languageOf("zh-CN")])
         for (const [font, ruler] of Object.entries(RULERS))
-          for (const room of sampleOf([IMAGE, ...ROOMS], 3, index)) {
+          for (const room of sampleOf([IMAGE, ...ROOMS], 5, index)) {
             const picture = pictureOf(player, room, language, room === IMAGE ? IMAGE_RULER : ruler);
             for (const defect of fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, ruler, isWritten))
               found.set(defect, `scene ${index + 1} at ${room.width} in ${font}`);

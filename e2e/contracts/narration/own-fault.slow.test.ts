@@ -6,6 +6,7 @@ import { sceneIndex } from "../../../app/playback/replay/state.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { violatedAt, witnessedAt } from "../../../engine/story/claims.ts";
 import type { ScriptedStory } from "../../../engine/story/story.ts";
+import { sampleOf } from "../../../scripts/test/sample.ts";
 import { Explorer } from "./explore.ts";
 
 /** What is wrong at the places where playback waits, from now to the lesson's end. */
@@ -48,11 +49,18 @@ async function atStill(story: ScriptedStory, index: number): Promise<Explorer> {
 
 describe.each(NARRATED_STORIES)("$id", (story) => {
   const { scenes } = story.script;
-  it.each([...scenes.keys()])("keeps its question and its stills after a fault in scene %i", async (index) => {
+  const precedesQuestion = (index: number) => scenes[index + 1]?.ask !== undefined;
+  const indices = [...scenes.keys()];
+  const others = indices.filter((index) => !precedesQuestion(index));
+  const shift = NARRATED_STORIES.indexOf(story);
+  const checked = [...indices.filter(precedesQuestion), ...sampleOf(others, others.length, shift)];
+  it.each(checked)("keeps its question and its stills after a fault in scene %i", async (index) => {
     const offered = (await atStill(story, index)).availableCommands;
-    // Every fault is tried just before a question. Other scenes take turns with them.
+    // The long tier tries every fault just before a question. Other scenes take turns with them.
     const step = Math.max(6, Math.ceil(offered.length / 4));
-    const tried = scenes[index + 1]?.ask ? offered : offered.filter((_, i) => i % step === index % step);
+    const tried = precedesQuestion(index)
+      ? sampleOf(offered, 3, shift)
+      : offered.filter((_, i) => i % step === index % step);
     const problems: string[] = [];
     for (const command of tried) {
       const explorer = await atStill(story, index);
