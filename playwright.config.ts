@@ -19,8 +19,9 @@ export default defineConfig({
   // The retry only tells a flaky test from a broken one. Both fail the run.
   retries: 1,
   failOnFlakyTests: true,
-  timeout: 60_000,
-  expect: { timeout: 15_000 },
+  // Tests wait for states. These limits only end a test that is stuck, so they leave room for a busy machine.
+  timeout: 180_000,
+  expect: { timeout: 60_000 },
   reporter: "list",
   use: {
     baseURL: env["E2E_URL"],

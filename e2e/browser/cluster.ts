@@ -85,7 +85,7 @@ export async function openPanel(page: Page, name: keyof typeof PANELS): Promise<
       await opener.click();
     }
     expect(await panel.isVisible()).toBe(true);
-  }).toPass({ intervals: [100], timeout: 30_000 });
+  }).toPass({ intervals: [100] });
   const stepThrough = panel.getByRole("button", { name: "Step through it" });
   if (await stepThrough.isVisible()) await stepThrough.click();
   const folded = panel.locator("> h2 > [aria-expanded=false]");

@@ -5,7 +5,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { basename, dirname, join } from "node:path";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, type FrameLocator, type Locator, type Page, test as base } from "@playwright/test";
 import { filesIn, respond } from "../../bin/server.mjs";
@@ -15,16 +15,23 @@ import { SITE } from "./site.ts";
 export { expect };
 
 export const test = base.extend<
-  { readonly faultless: void; readonly frameClock: FrameClock | null; readonly hasInter: boolean | null },
+  {
+    readonly faultless: void;
+    readonly frameClock: FrameClock | null;
+    readonly hasInter: boolean | null;
+    readonly cores: number;
+  },
   { readonly prefixed: string }
 >({
   frameClock: [FEW_FRAMES, { option: true }],
-  /** Null leaves the font to the page, except in the layout tests. */
-  hasInter: [null, { option: true }],
-  async context({ context, frameClock, hasInter }, use, { file }) {
+  /** Null leaves the font to the page, whose choice depends on how busy the machine is. */
+  hasInter: [false, { option: true }],
+  /** A search starts a worker for each core, and the other cores belong to the other tests. */
+  cores: [1, { option: true }],
+  async context({ context, frameClock, hasInter, cores }, use) {
+    await context.addInitScript(`Object.defineProperty(navigator, "hardwareConcurrency", { value: ${cores} })`);
     // A first visit on a slow network has the system's font, which is the wider one here.
-    const hasSystemFont = hasInter === null ? basename(dirname(file)) === "layout" : !hasInter;
-    if (hasSystemFont) await context.addInitScript("document.fonts.add = () => {}");
+    if (hasInter === false) await context.addInitScript("document.fonts.add = () => {}");
     // A font that arrives late is not used, so the test gives it the time that it needs.
     if (hasInter === true)
       await context.addInitScript(`localStorage.setItem("lockstep.font", "cached");

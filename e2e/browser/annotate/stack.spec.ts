@@ -16,8 +16,8 @@ async function expectLayers(root: Page | FrameLocator): Promise<void> {
 
 async function expectVotesToTravel(root: Page | FrameLocator): Promise<void> {
   const request = root.locator("[data-kind=vote-request]").first();
-  await expect(request).toBeAttached({ timeout: 60_000 });
-  await expect(root.locator("[data-kind=vote]").first()).toBeAttached({ timeout: 60_000 });
+  await expect(request).toBeAttached();
+  await expect(root.locator("[data-kind=vote]").first()).toBeAttached();
 }
 
 test("a captioned crash has the same layers in images, an offline file and reveal.js", async ({
@@ -69,7 +69,7 @@ test("a captioned crash has the same layers in images, an offline file and revea
   const slide = page.frameLocator("iframe");
   await expect(slide.locator("[data-stands=start]")).toBeVisible();
   await page.keyboard.press("PageDown");
-  await expect(slide.locator("[data-stands='1'] h1")).toHaveText("We lose the leader.", { timeout: 60_000 });
+  await expect(slide.locator("[data-stands='1'] h1")).toHaveText("We lose the leader.");
   await expectLayers(slide);
   await page.keyboard.press("PageDown");
   await expectVotesToTravel(slide);

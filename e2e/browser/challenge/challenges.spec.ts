@@ -127,7 +127,6 @@ test.describe("by touch, on a phone", () => {
 const crashes = (count: number) => Array.from({ length: count }, (_, i) => ({ at: 0, do: "crash", on: `n${i + 1}` }));
 const progressOf = (page: Page) => page.evaluate(() => localStorage.getItem("lockstep.progress"));
 const textIn = (page: Page, name: string) => page.getByRole("textbox", { name }).inputValue();
-const SEARCH = { timeout: 60_000 };
 
 async function openFile(page: Page, file: object): Promise<void> {
   await page.goto("/?challenge");
@@ -237,12 +236,12 @@ test(
     test.slow();
     const file = fileOf("no-expiry");
     await openFile(page, { ...file, solution: file["program"] });
-    await expect(region(page, "For the author")).toContainText("Your solution fails", SEARCH);
+    await expect(region(page, "For the author")).toContainText("Your solution fails");
     await openFile(page, { ...file, solution: undefined });
     await button(page, "I wrote this challenge").click();
     await typeProgram(page, (file["solution"] as string[]).join("\n"));
-    await button(page, "Record as my solution").click(SEARCH);
-    await expect(region(page, "For the author")).toContainText("Your solution works", SEARCH);
+    await button(page, "Record as my solution").click();
+    await expect(region(page, "For the author")).toContainText("Your solution works");
     expect(await savedBy(page, () => button(page, "Save with my solution").click())).toEqual(file);
   },
 );
@@ -281,9 +280,9 @@ test(
     const start = (await editor.textContent()) ?? "";
     await typeProgram(page, "// Mine");
     await showSolution(page, "no-expiry");
-    await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
+    await expect(region(page, "The course’s solution")).toBeVisible();
     await button(page, "Check my fix").click();
-    await expect(region(page, "The course’s solution")).toBeVisible(SEARCH);
+    await expect(region(page, "The course’s solution")).toBeVisible();
     await expect(button(page, "Link to this solution")).toHaveCount(0);
     await button(page, "Start again").click();
     await editor.press("ControlOrMeta+z");
@@ -432,29 +431,29 @@ test(
 test("a setting is fixed after its counterexample, and the link is searched again", async ({ page }) => {
   test.slow();
   await page.goto("/?challenge=stop-in-time");
-  await expect(region(page, "Smallest counterexample")).toContainText("cut off", { timeout: 60_000 });
+  await expect(region(page, "Smallest counterexample")).toContainText("cut off");
   await expectAccessible(page);
   await page.getByLabel("The holder stops").selectOption("When its own clock says so");
   await expect(region(page, "Goal")).toContainText("Not checked yet");
   await button(page, "Check my fix").click();
-  await expect(region(page, "Solved")).toBeVisible({ timeout: 60_000 });
+  await expect(region(page, "Solved")).toBeVisible();
   await page.goto(`/?challenge=stop-in-time${await linkOf({ challenge: "stop-in-time", answer: [1, 0, 0, 0] })}`);
-  await expect(page.getByRole("alert").first()).toContainText("is not accepted", { timeout: 60_000 });
+  await expect(page.getByRole("alert").first()).toContainText("is not accepted");
 });
 
 test("a program is fixed in the editor, but not by skipping the counter", async ({ page }) => {
   test.slow();
   await page.goto("/?challenge=no-expiry");
   const solution = (fileOf("no-expiry")["solution"] as string[]).join("\n");
-  await expect(region(page, "Smallest counterexample")).toContainText("crashes", { timeout: 60_000 });
+  await expect(region(page, "Smallest counterexample")).toContainText("crashes");
   await typeProgram(page, "export default (");
   await expect(page.getByText(/^Line 1: /)).toBeVisible();
   await typeProgram(page, solution.replace("critical(increment)", "critical(work)"));
-  await expect(region(page, "Goal")).toContainText("A does not read, work() and write", { timeout: 60_000 });
+  await expect(region(page, "Goal")).toContainText("A does not read, work() and write");
   await typeProgram(page, solution.replace('"PX"', '"EX"'));
-  await expect(region(page, "Goal")).toContainText(/1 hour 23 minutes.*Is the unit right\?/, { timeout: 60_000 });
+  await expect(region(page, "Goal")).toContainText(/1 hour 23 minutes.*Is the unit right\?/);
   await typeProgram(page, solution);
-  await button(page, "Link to this solution").click({ timeout: 60_000 });
+  await button(page, "Link to this solution").click();
   await page.goto(await page.getByRole("textbox", { name: "Link to this solution" }).inputValue());
-  await expect(page.getByRole("alert").first()).toContainText("is accepted", { timeout: 60_000 });
+  await expect(page.getByRole("alert").first()).toContainText("is accepted");
 });

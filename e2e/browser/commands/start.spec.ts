@@ -9,7 +9,7 @@ import { section } from "../header.ts";
 import { printedAddress } from "../program.ts";
 import { SITE } from "../site.ts";
 
-test.describe.configure({ timeout: 180_000 });
+test.slow();
 
 /** The arguments that an npm script gives to Node. */
 const argumentsOf = (script: string): string[] => [

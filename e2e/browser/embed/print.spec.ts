@@ -43,7 +43,7 @@ test(
     page.on("worker", () => (most = Math.max(most, page.workers().length)));
     await page.goto(pageOf(hosts, below, ['sandbox="raft" start="now"']));
     const embeds = await page.locator("lockstep-story").all();
-    for (const embed of embeds) await expect(mainOf(embed)).toHaveAttribute("data-act", "all", { timeout: 40_000 });
+    for (const embed of embeds) await expect(mainOf(embed)).toHaveAttribute("data-act", "all");
     const pause = (embed: Locator): Locator => mainOf(embed).getByRole("button", { name: /^Pause$/ });
     await expect(pause(page.locator("lockstep-story").first())).toBeVisible();
     // A worker's end may be reported after the next one's start.

@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import type { Driver } from "./driver.ts";
 
-const PATIENCE = { timeout: 45_000, intervals: [100] };
+const PATIENCE = { timeout: 60_000, intervals: [100] };
 
 /** Runs in the page, so it cannot refer to anything outside itself. */
 function findControl(name: RegExp): Element | null {

@@ -62,7 +62,7 @@ test(
     await page.setViewportSize({ width: 1366, height: 650 });
     await page.goto("/?sandbox=etcd");
     await type(page, "put /a 1; put /b 2; put /c 3");
-    await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByRole("heading", { name: "api-3’s lease expired." })).toBeVisible();
     await expect(keyRow(page, "/services/api-3")).toBeInViewport({ ratio: 0.9 });
   },
 );

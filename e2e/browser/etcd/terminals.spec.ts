@@ -10,9 +10,6 @@ import { variantOf } from "../tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 768 }, frameClock: FAST });
 
-/** At Auto, each command takes some seconds to travel. */
-const SLOWED = { timeout: 30_000 };
-
 const screen = (root: Page | FrameLocator, name: string) => root.getByRole("log", { name, exact: true });
 
 async function paste(page: Page, text: string): Promise<void> {
@@ -82,11 +79,11 @@ test("a tutorial's Run buttons drive the cluster beside it, and the reader can t
   const frame = page.frameLocator("iframe");
   await expect(button(page, "Run")).toHaveCount(4);
   for (const run of await button(page, "Run").all()) await run.click();
-  await expect(frame.locator("[data-panel=keys]")).toContainText(/the lock printer.*t2: holder.*t3: 2nd/, SLOWED);
+  await expect(frame.locator("[data-panel=keys]")).toContainText(/the lock printer.*t2: holder.*t3: 2nd/);
   await button(frame, "+ Terminal").click();
   await expect(frame.locator("[data-terminal=t4] input")).toBeFocused();
   await page.keyboard.type("put colour '<b>green</b>'\n");
-  await expect(screen(frame, "t4")).toContainText("OK", SLOWED);
+  await expect(screen(frame, "t4")).toContainText("OK");
   await button(frame, "t1").click();
   await expect(screen(frame, "t1")).toContainText(/visitor here.*OK.*PUTcolourblue.*<b>green<\/b>/);
   const refusals = await page
@@ -129,11 +126,11 @@ test("a pasted script goes on after a password prompt, a loop and a timeout", as
 
 test("that script gives the same result through run", variantOf("a pasted script goes on"), async ({ page, hosts }) => {
   await page.goto(`${hosts.site}examples/tutorial/index.html`);
-  await expect(page.frameLocator("iframe").getByRole("log")).toBeAttached(SLOWED);
+  await expect(page.frameLocator("iframe").getByRole("log")).toBeAttached();
   await page
     .locator("lockstep-story")
     .evaluate((cluster: HTMLElementTagNameMap["lockstep-story"], text) => cluster.run(text), SCRIPT);
-  await expect(page.frameLocator("iframe").getByRole("log")).toContainText(SCRIPT_RESULT, SLOWED);
+  await expect(page.frameLocator("iframe").getByRole("log")).toContainText(SCRIPT_RESULT);
 });
 
 test("the menu of endpoints follows the typed variable, and a link keeps it", async ({ page }) => {
@@ -160,13 +157,13 @@ test.describe(() => {
     await button(page, "Run").click();
     // An assertion may look only once a second, and a copy travels for less than that.
     await page.waitForFunction(() => document.querySelector("[data-token][data-kind=copy]") !== null);
-    await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello", SLOWED);
+    await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello");
     await expect(page.locator("[data-step-number]")).toHaveText(["1", "2", "3", "4"]);
     await button(page, "+ watch greeting").click();
-    await expect(page.locator("[data-key=greeting]")).toHaveAccessibleName(/watched by t2/, SLOWED);
+    await expect(page.locator("[data-key=greeting]")).toHaveAccessibleName(/watched by t2/);
     await button(page, "Run").click();
-    await expect(page.getByRole("list", { name: "Steps" })).toContainText("t2’s watch fires", SLOWED);
-    await expect(screen(page, "t2")).toContainText("PUTgreetingagain", SLOWED);
+    await expect(page.getByRole("list", { name: "Steps" })).toContainText("t2’s watch fires");
+    await expect(screen(page, "t2")).toContainText("PUTgreetingagain");
   });
 });
 
@@ -175,7 +172,7 @@ test("without a leader, a put says whom it has asked, and the steps say why", as
   await expect(page.locator("[data-row=key]")).toHaveCount(6);
   await button(page, "Crash the leader").click();
   await button(page, "Run").click();
-  await expect(page.locator("[data-terminal] input")).toHaveAttribute("placeholder", /^asks n\d$/, SLOWED);
+  await expect(page.locator("[data-terminal] input")).toHaveAttribute("placeholder", /^asks n\d$/);
   await expect(page.getByRole("list", { name: "Steps" })).toContainText("asks for votes");
 });
 
@@ -184,7 +181,7 @@ test("a thousand keys scroll, and a long value can be read whole", async ({ page
   const puts = Array.from({ length: 1_000 }, (_, i) => `put k${String(i).padStart(3, "0")} ${i === 0 ? long : i}`);
   await page.goto("/?sandbox=etcd&stack&services=0");
   await paste(page, puts.join("\n"));
-  await expect(page.locator("[data-key=k999]")).toHaveAttribute("aria-setsize", "1000", SLOWED);
+  await expect(page.locator("[data-key=k999]")).toHaveAttribute("aria-setsize", "1000");
   await page.locator("[data-key=k999]").hover();
   await page.mouse.wheel(0, -30_000);
   await button(page, "Read k000 whole").click();

@@ -146,6 +146,6 @@ test(
     const { url, html } = exported(installed, "long.lockstep.json");
     expect(Buffer.byteLength(html)).toBeLessThanOrEqual(STANDALONE_BYTES_MAX);
     await page.goto(`${url}#present&stop=99`);
-    await expect(page.locator("[data-stands]")).toContainText("v3999", { timeout: 45_000 });
+    await expect(page.locator("[data-stands]")).toContainText("v3999");
   },
 );

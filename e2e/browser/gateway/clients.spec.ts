@@ -139,7 +139,7 @@ for (const [name, command, waiters, says] of [
         .waitFor();
       await page.getByRole("button", { name: /^Cut: / }).click();
       // The card shows only the holder's loss, so the waiting threads' losses are read from the list of events.
-      await expect(page.getByText("Its lock is gone")).toBeVisible({ timeout: 60_000 });
+      await expect(page.getByText("Its lock is gone")).toBeVisible();
       await expect(page.getByRole("complementary").getByText("lost its place in the queue")).toHaveCount(waiters);
       await page.getByRole("button", { name: /^Heal: / }).click();
       expect(await done).toEqual(ended(1, says));

@@ -53,7 +53,7 @@ for (const [receiver, sign] of [
     let printed = "";
     child.stdout.on("data", (chunk: Buffer) => (printed += chunk.toString()));
     for (const before of ["ready\n", "ready\nSIGINT\ncleaned up\n"]) {
-      await expect.poll(() => printed, { timeout: 30_000 }).toBe(before);
+      await expect.poll(() => printed).toBe(before);
       process.kill(sign * (child.pid as number), "SIGINT");
     }
     expect((await closed)[0]).toBe(137);
@@ -70,7 +70,7 @@ test("Ctrl+C ends a command that a fault has paused, and the command can still c
   const closed = once(child, "close");
   let printed = "";
   child.stderr.on("data", (chunk: Buffer) => (printed += chunk.toString()));
-  await expect.poll(() => printed, { timeout: 30_000 }).toContain("injected: whenever");
+  await expect.poll(() => printed).toContain("injected: whenever");
   process.kill(-(child.pid as number), "SIGINT");
   expect([(await closed)[0], existsSync(runFile())]).toEqual([5, true]);
 });
@@ -86,7 +86,7 @@ test("a paused command survives the exit of the shell that started Lockstep in t
   const report = text(shell.stdout);
   let printed = "";
   shell.stderr.on("data", (chunk: Buffer) => (printed += chunk.toString()));
-  await expect.poll(() => printed, { timeout: 30_000, intervals: [50] }).toContain("injected: when");
+  await expect.poll(() => printed, { intervals: [50] }).toContain("injected: when");
   const pid = /pid (\d+)\n/.exec(printed)?.[1] ?? "";
   await expect.poll(() => spawnSync(installed("ps"), ["-o", "state=", "-p", pid]).stdout.toString()).toMatch(/^T/);
   shell.stdin.end();

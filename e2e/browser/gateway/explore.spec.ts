@@ -201,9 +201,7 @@ test("a clean run that hangs shows its progress, and its output after Ctrl+C", a
   let printed = "";
   child.stderr.setEncoding("utf8").on("data", (text) => (printed += text));
   try {
-    await expect
-      .poll(() => printed, { timeout: 60_000 })
-      .toContain("no client has connected yet; last output: waiting");
+    await expect.poll(() => printed).toContain("no client has connected yet; last output: waiting");
   } finally {
     child.kill("SIGINT");
   }
@@ -238,7 +236,7 @@ test("Ctrl+C during a pause reports the results so far, and leaves no process", 
   const file = join(installed.folder, "pids");
   const states = (): string[] => (existsSync(file) ? readFileSync(file, "utf8").trim().split(" ").map(stateOf) : []);
   try {
-    await expect.poll(states, { timeout: 60_000 }).toContain("T");
+    await expect.poll(states).toContain("T");
   } finally {
     child.kill("SIGINT");
   }

@@ -38,7 +38,7 @@ export const test = base.extend<
   },
   async gateway({ page, served, start }, use) {
     await page.goto(served.address);
-    await expect(leader(page)).toHaveCount(1, { timeout: 40_000 });
+    await expect(leader(page)).toHaveCount(1);
     const [bare, urls] = [served.endpoints.join(), served.endpoints.map((one) => `http://${one}`).join()];
     const env = { ETCDCTL_ENDPOINTS: bare, ETCD_ENDPOINTS: bare, ETCD_URLS: urls };
     await use({ ...served, start: (command, more) => start(command, { ...env, ...more }) });

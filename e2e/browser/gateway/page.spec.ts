@@ -13,7 +13,7 @@ import { test } from "./fixtures.ts";
 import { chooseInMenu } from "../header.ts";
 import { variantOf } from "../tiers.ts";
 
-test.describe.configure({ mode: "default", timeout: 120_000 });
+test.describe.configure({ mode: "default" });
 
 const bodyOf = (link: string): string =>
   inflateRawSync(Buffer.from(link.split("#s=1.")[1] ?? "", "base64url")).toString();
@@ -182,7 +182,7 @@ test("the socket accepts only one origin with its token, and the static site has
 test("without workers, the page's own thread serves the clients", async ({ page, served }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "Worker"));
   await page.goto(served.address);
-  await expect(leader(page)).toHaveCount(1, { timeout: 40_000 });
+  await expect(leader(page)).toHaveCount(1);
   expect((await new TestGrpcClient(served.endpoints[0] ?? "").call("KV/Put", { key: "k" })).header?.revision).toBe(2);
   expect(page.workers()).toEqual([]);
 });

@@ -5,14 +5,13 @@ import { expect, test } from "../harness.ts";
 test.use({ viewport: { width: 1366, height: 700 }, frameClock: FAST });
 
 test("five offered clicks lose an update, and then fencing refuses the same write", async ({ page }) => {
-  test.setTimeout(150_000);
-  const click = (name: RegExp) => page.getByRole("button", { name }).first().click({ timeout: 45_000 });
+  const click = (name: RegExp) => page.getByRole("button", { name }).first().click();
   const headline = page.getByRole("heading", { level: 2 }).first();
   const counter = page.locator("[data-incident]");
   await page.goto("/");
 
   await click(/^Pause the holder/);
-  await expect(headline).toContainText(/both|Two clients/, { timeout: 45_000 });
+  await expect(headline).toContainText(/both|Two clients/);
   await click(/^Resume [A-C]/);
   await click(/^Pause [A-C] just before its write/);
   await click(/^Let [A-C] write$/);

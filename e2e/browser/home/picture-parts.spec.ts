@@ -13,7 +13,7 @@ const sizes = (...all: [number, number][]) => all.map(([width, height]) => ({ wi
 
 async function openPaused(page: Page, link: Promise<string>): Promise<void> {
   await page.goto(`/#${await link}`);
-  await expect(page.locator("[data-band]").first()).toBeAttached({ timeout: 45_000 });
+  await expect(page.locator("[data-band]").first()).toBeAttached();
   await expect(page.locator("main progress")).toHaveCount(0);
 }
 

@@ -128,19 +128,18 @@ test(
   },
 );
 
-for (const [query, width, colorScheme, tag, wait] of [
+for (const [query, width, colorScheme, tag] of [
   ["locks", 1366, "dark", ["@long"]],
   ["etcd", 1366, "light", ["@long"]],
   ["locks&lang=zh", 360, "light", []],
   ["etcd&lang=zh", 360, "dark", ["@long"]],
-  // Nine members' workers run well below normal speed on two cores.
-  ["etcd&members=9", 1024, "dark", ["@long"], { timeout: 45_000 }],
+  ["etcd&members=9", 1024, "dark", ["@long"]],
 ] as const)
   test(`${query} is clean and accessible at ${width} px`, { tag: [...tag] }, async ({ page }) => {
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto(`/?sandbox=${query}&stack&speed=1`);
-    await expect(page.locator("[data-key=C]").or(layer(page, "log").getByText("backup")).first()).toBeVisible(wait);
+    await expect(page.locator("[data-key=C]").or(layer(page, "log").getByText("backup")).first()).toBeVisible();
     await page.keyboard.press("Space");
     await expectCleanLayout(page, "the whole stack");
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);

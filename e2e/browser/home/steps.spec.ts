@@ -27,12 +27,11 @@ test("through an election, a handover and an expiry", async ({ page }) => {
   await page.goto("/");
   const seen = await watchSteps(page);
   const steps = async () => (await seen.jsonValue()).steps.join();
-  const patience = { timeout: 25_000 };
   await button(page, "Crash the leader").click();
-  await expect.poll(steps, patience).toContain(stepsOf("election"));
-  await expect.poll(steps, patience).toContain(stepsOf("write"));
+  await expect.poll(steps).toContain(stepsOf("election"));
+  await expect.poll(steps).toContain(stepsOf("write"));
   await expect(page.getByRole("heading", { name: /^B holds the lock\./ })).toBeVisible();
   await button(page, "Pause the holder").click();
-  await expect.poll(steps, patience).toContain(stepsOf("expiry"));
+  await expect.poll(steps).toContain(stepsOf("expiry"));
   expect((await seen.jsonValue()).contradictions).toEqual([]);
 });

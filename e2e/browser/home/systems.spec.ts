@@ -12,8 +12,6 @@ import { variantOf } from "../tiers.ts";
 
 test.use({ viewport: { width: 1366, height: 700 } });
 
-const SLOW = { timeout: 45_000 };
-
 async function crashBeforeCopy(page: Page): Promise<void> {
   await expect(headline(page)).toContainText("A holds the lock");
   await button(page, "More controls").click();
@@ -30,7 +28,7 @@ test(
     await expect(page.getByText("That short wait is our choice")).toBeVisible();
     await crashBeforeCopy(page);
     await expect(headline(page)).toContainText("A holds the lock, but only n1 knows");
-    await expect(headline(page)).toContainText(/both think.*said OK to A before n2 had the key/, SLOW);
+    await expect(headline(page)).toContainText(/both think.*said OK to A before n2 had the key/);
     await expect(button(page, "Play")).toBeVisible();
     await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(2);
     await expect(button(page, "Restart n1")).toBeVisible();
@@ -38,8 +36,8 @@ test(
     await pickLock(page, "Fair lock");
     await crashBeforeCopy(page);
     await expect(headline(page)).toContainText("nobody is told OK. The answer waits until a majority has a copy.");
-    await expect(headline(page)).toContainText(/is elected.*no client relies on it/, SLOW);
-    await expect(headline(page)).toContainText("holds the lock", SLOW);
+    await expect(headline(page)).toContainText(/is elected.*no client relies on it/);
+    await expect(headline(page)).toContainText("holds the lock");
     await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(1);
 
     await page.goBack();
@@ -78,7 +76,7 @@ test("Redis has its own offer, menus, following and steps", async ({ page }) => 
   }
   await button(page, "More controls").click();
   await button(page, "Crash before the copy").click();
-  await expect(headline(page)).toContainText("said OK to B before n2 had the key", SLOW);
+  await expect(headline(page)).toContainText("said OK to B before n2 had the key");
   await expect(button(page, "Play")).toBeVisible();
 });
 
@@ -101,7 +99,7 @@ test("ZooKeeper's holder stops after the leader's crash, in an election without 
   await page.getByRole("menuitemradio", { name: /^ZooKeeper lock ephemeral/ }).click();
   await expectKeys(page, /A’s znode: holder, lock_0000000000.*B’s znode: 2nd/);
   await button(page, "Crash the leader").click();
-  await expect(headline(page)).toContainText("A is disconnected, and stops. Its znode stays.", SLOW);
+  await expect(headline(page)).toContainText("A is disconnected, and stops. Its znode stays.");
   await expect(page.getByRole("main")).toContainText(
     /the leader is gone.*(?:look for another|a majority elects).*clients reconnect/,
   );
@@ -164,9 +162,9 @@ test(
     await page.goto("/");
     await pickLock(page, "ZooKeeper lock");
     await expect(page.locator("[data-picture]")).toContainText("ZAB");
-    await expect(headline(page)).toContainText("B holds the lock", SLOW);
+    await expect(headline(page)).toContainText("B holds the lock");
     await button(page, "Crash the leader").click();
-    await expect(headline(page)).toContainText("C holds the lock", SLOW);
+    await expect(headline(page)).toContainText("C holds the lock");
     await chooseInMenu(page, "Annotate");
     await addSuggested(page, /n[23] (becomes the|is the new) leader/, "Another takes over.");
     await expect(page.locator("main")).not.toContainText(/term \d|votes/);

@@ -20,6 +20,8 @@ test("pages at any depth find the icons and the default preview, and single-file
     expect((await fetch(prefixed + file)).headers.get("content-type"), file).toMatch(/^image\//);
 });
 
+test.use({ hasInter: null });
+
 const usesInter = (page: Page) =>
   page.evaluate(async () => {
     const isLoaded = [...(await document.fonts.ready)].some(({ status }) => status === "loaded");

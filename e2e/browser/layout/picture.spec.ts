@@ -81,7 +81,7 @@ for (const [i, [name, where, width, height, lang, font]] of CASES.entries())
     }) => {
       const place = PLACES[where];
       await page.goto(`${place.url}lang=${lang}#${await linkTo(name)}`);
-      await expect(page.locator("[data-band]").first()).toBeAttached({ timeout: 45_000 });
+      await expect(page.locator("[data-band]").first()).toBeAttached();
       await expect(page.locator("main progress")).toHaveCount(0);
       expect.soft((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
       await expectCleanLayout(page, name);

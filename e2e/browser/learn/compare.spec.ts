@@ -35,9 +35,7 @@ test("the table shows each lock’s report card, and a row opens the same search
   const card = page.locator("[data-status=done]");
   await expect(
     card.locator("tr:has([data-state=held]):not(:has([data-state=not-tested], [data-state=violated]))"),
-  ).toHaveCount(held, {
-    timeout: 60_000,
-  });
+  ).toHaveCount(held);
   await expect(card.locator("[data-state=does-not-apply]")).toHaveCount(8);
 });
 

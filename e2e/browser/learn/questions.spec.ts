@@ -25,7 +25,7 @@ test.describe(() => {
     const run = page.frameLocator("iframe");
     await expect(run.getByText("n1 replicates “x”, and crashes.").first()).toBeVisible();
     await run.getByRole("button", { name: /^Play/ }).click();
-    await expect(run.getByText("The next leader commits it.").first()).toBeVisible({ timeout: 45_000 });
+    await expect(run.getByText("The next leader commits it.").first()).toBeVisible();
   });
 });
 

@@ -21,10 +21,10 @@ test.describe(() => {
     await expect(folded(page)).toHaveCount(1);
     await chooseFault(page, "Crash n1");
     await expect(folded(page)).toHaveCount(0);
-    await expect(leader(page)).toBeVisible({ timeout: 30_000 });
+    await expect(leader(page)).toBeVisible();
     await expect(folded(page)).toHaveCount(0);
     await page.getByRole("button", { name: "Restart n1" }).click();
-    await expect(folded(page)).toHaveCount(1, { timeout: 30_000 });
+    await expect(folded(page)).toHaveCount(1);
     // The copy of the old picture, which fades out, is gone.
     await expect(folded(page).locator("> [inert]")).toHaveCount(0);
   });

@@ -4,6 +4,9 @@ import { present } from "../../../engine/base/assert.ts";
 import { expect, hold, test } from "../harness.ts";
 import { sceneOf } from "../lesson.ts";
 
+// The image's place is fixed, and a wider font can give a caption another line.
+test.use({ hasInter: true });
+
 const opening = (page: Page) => page.locator("img.opening");
 
 /** @returns a function that lets the scripts arrive */
@@ -28,6 +31,7 @@ for (const [url, width, height] of [
     release();
     await expect(page.locator("[data-picture]")).toBeVisible();
     await expect(opening(page)).toHaveCount(0);
+    await page.evaluate(() => document.fonts.ready);
     const after = present(await page.locator("[data-story-stack]").boundingBox(), "the picture");
     for (const side of ["x", "y", "width", "height"] as const)
       expect(Math.abs(after[side] - before[side]), side).toBeLessThanOrEqual(10);

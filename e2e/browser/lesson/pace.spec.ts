@@ -11,8 +11,8 @@ const caption = (page: Page) => sceneOf(page).locator("[aria-live]").first();
 const playButton = (page: Page) => page.getByRole("button", { name: "Play", exact: true });
 
 async function waitsAt(page: Page, scene: number): Promise<void> {
-  await expect(caption(page)).toContainText(`Scene ${scene}:`, { timeout: 30_000 });
-  await expect(playButton(page)).toBeVisible({ timeout: 30_000 });
+  await expect(caption(page)).toContainText(`Scene ${scene}:`);
+  await expect(playButton(page)).toBeVisible();
   await expect(clock(page)).toContainText("stopped");
 }
 

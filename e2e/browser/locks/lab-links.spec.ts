@@ -11,9 +11,7 @@ async function toOverlap(page: Page): Promise<void> {
   await page.goto("/?story=disconnected-published");
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1×" });
   await openPanel(page, "Lock");
-  await expect(page.locator("[data-headline]").getByText("A and B both think they hold the lock")).toBeVisible({
-    timeout: 30_000,
-  });
+  await expect(page.locator("[data-headline]").getByText("A and B both think they hold the lock")).toBeVisible();
   await pause(page);
 }
 

@@ -29,38 +29,42 @@ async function sharedLinks(page: Page): Promise<readonly [story: string, debug: 
   return links;
 }
 
-test("a card leads to a story, the debugger and a fix, and is the same for whoever gets its link", async ({
-  page,
-  context,
-}) => {
-  test.slow();
-  const headline = { name: "The work outlasts the lock, which is not renewed." };
-  await page.goto("/?sandbox&story=failover-forgets&find");
-  await finished(page);
-  await expect(page.getByRole("heading", headline)).toBeVisible();
-  const verdicts = (tab: Page) => tab.locator("td > [data-state]").allTextContents();
-  const [url, card] = [page.url(), await verdicts(page)];
+test.describe(() => {
+  test.use({ cores: 2 });
 
-  await page.getByRole("button", { name: /^Primary crash, One holder at a time: Violated/ }).click();
-  await expect(
-    page.getByRole("heading", { name: /^A (failover|restart) of Redis gives this lock to two clients/ }),
-  ).toBeVisible();
-  await button(page, "Step through it").click();
-  await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
-  // It stands at the fault, before the second client has the lock.
-  await expect(page.getByText("A holds the lock.", { exact: true }).first()).toBeVisible();
-  await button(page, "Play").click();
-  await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+  test("a card leads to a story, the debugger and a fix, and is the same for whoever gets its link", async ({
+    page,
+    context,
+  }) => {
+    test.slow();
+    const headline = { name: "The work outlasts the lock, which is not renewed." };
+    await page.goto("/?sandbox&story=failover-forgets&find");
+    await finished(page);
+    await expect(page.getByRole("heading", headline)).toBeVisible();
+    const verdicts = (tab: Page) => tab.locator("td > [data-state]").allTextContents();
+    const [url, card] = [page.url(), await verdicts(page)];
 
-  const other = await context.newPage();
-  await other.goto(url);
-  await finished(other);
-  expect(await verdicts(other)).toEqual(card);
-  await button(other, /^Shorten the work to 5 s.*That removes this failure\./).click();
-  await expect(other.getByRole("button", { name: /^None, One holder at a time: Held/ })).toBeVisible();
-  await other.getByRole("button", { name: /^Client pause, One holder at a time/ }).click();
-  await button(other, "Watch it").click();
-  await expect(other.getByText("The run starts.").first()).toBeVisible();
+    await page.getByRole("button", { name: /^Primary crash, One holder at a time: Violated/ }).click();
+    await expect(
+      page.getByRole("heading", { name: /^A (failover|restart) of Redis gives this lock to two clients/ }),
+    ).toBeVisible();
+    await button(page, "Step through it").click();
+    await page.getByRole("combobox", { name: "Speed" }).selectOption("max");
+    // It stands at the fault, before the second client has the lock.
+    await expect(page.getByText("A holds the lock.", { exact: true }).first()).toBeVisible();
+    await button(page, "Play").click();
+    await expect(page.getByRole("button", { name: /^Invariant violated/ })).toBeVisible();
+
+    const other = await context.newPage();
+    await other.goto(url);
+    await finished(other);
+    expect(await verdicts(other)).toEqual(card);
+    await button(other, /^Shorten the work to 5 s.*That removes this failure\./).click();
+    await expect(other.getByRole("button", { name: /^None, One holder at a time: Held/ })).toBeVisible();
+    await other.getByRole("button", { name: /^Client pause, One holder at a time/ }).click();
+    await button(other, "Watch it").click();
+    await expect(other.getByText("The run starts.").first()).toBeVisible();
+  });
 });
 
 test("an unchanged lock shows its recorded verdicts before any search, and a changed one does not", async ({
@@ -276,15 +280,19 @@ test(
   },
 );
 
-test("a known bug's words stay inside its cell", async ({ page }) => {
-  test.slow();
-  await openSearch(page);
-  await finished(page);
-  const known = cells(page, "known-bug");
-  await expect(known.first()).toContainText("beyond the search");
-  for (const width of [1_280, 1_100, 900, 800]) {
-    await page.setViewportSize({ width, height: 800 });
-    const overflows = () => known.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
-    await expect.poll(overflows, `at ${width} px`).toBe(0);
-  }
-});
+test(
+  "a known bug's words stay inside its cell",
+  variantOf("a lock without tokens is offered a program"),
+  async ({ page }) => {
+    test.slow();
+    await openSearch(page);
+    await finished(page);
+    const known = cells(page, "known-bug");
+    await expect(known.first()).toContainText("beyond the search");
+    for (const width of [1_280, 1_100, 900, 800]) {
+      await page.setViewportSize({ width, height: 800 });
+      const overflows = () => known.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
+      await expect.poll(overflows, `at ${width} px`).toBe(0);
+    }
+  },
+);

@@ -30,7 +30,7 @@ test("a link, a second tab and a starting point each begin another draft", async
 
   const second = await context.newPage();
   await second.goto(link);
-  await expect(second.getByText("This code is its author’s")).toBeVisible({ timeout: 60_000 });
+  await expect(second.getByText("This code is its author’s")).toBeVisible();
   await typeInFirstLine(second, "!");
   await expect(draftsOf(second)).toHaveText([/^mine ·/]);
   await second.getByLabel("Start from").selectOption({ index: 1 });

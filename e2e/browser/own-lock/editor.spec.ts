@@ -12,7 +12,6 @@ import { dropFile, editor, openEditor, replaceText, SEARCH, status, verdicts } f
 import { variantOf } from "../tiers.ts";
 
 test.slow();
-test.use({ actionTimeout: 30_000 });
 
 const REDIS = sample("redis-buggy");
 const counter = (page: Page) => page.getByRole("group", { name: "Shared counter" });

@@ -18,7 +18,7 @@ export const status = (page: Page): Locator => page.locator("[data-panel=code] >
 
 export async function openEditor(page: Page, startingPoint: string, text?: string): Promise<void> {
   await page.goto(`/?sandbox=locks&edit=${startingPoint}`);
-  await expect(editor(page)).toBeVisible({ timeout: 60_000 });
+  await expect(editor(page)).toBeVisible();
   if (text !== undefined) await replaceText(page, text);
 }
 

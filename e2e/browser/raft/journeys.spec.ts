@@ -71,7 +71,7 @@ test("a write on the minority side of a partition never commits, and the logs co
   ).toEqual([]);
 
   await page.getByRole("button", { name: "Heal", exact: true }).click();
-  await expect.poll(async () => new Set(await logRows(page)).size, { timeout: 30_000 }).toBe(1);
+  await expect.poll(async () => new Set(await logRows(page)).size).toBe(1);
   await page.screenshot({ path: ".tmp/shots/healed.png" });
   const stages = Object.values(await progressOf(page, "lost"));
   expect(stages.filter((stage) => stage === "committed" || stage === "applied")).toStrictEqual([]);
@@ -176,7 +176,7 @@ test("a member's menu, by keyboard: it gets the leadership, takes a snapshot, pa
   await expect(async () => {
     await menuOf(page, successor, "Take a snapshot");
     expect((await logRows(page)).some((row) => row.startsWith("to "))).toBe(true);
-  }).toPass({ timeout: 30_000 });
+  }).toPass();
   await menuOf(page, successor, "Pause");
   await expect(member(page, successor)).toHaveAccessibleName(/paused/);
   await expect(leader(page).and(page.locator(`:not([aria-label^="${successor}:"])`))).toHaveCount(1);

@@ -8,12 +8,10 @@ import { variantOf } from "../tiers.ts";
 test.use({ frameClock: FAST });
 
 const written = (page: Page, id: string) => page.locator(`[data-log=${id}] [data-entry]`, { hasText: "x=1" });
-/** Auto gives each step of a write and an election its time. */
-const PLAYED = { timeout: 45_000 };
 
 async function open(page: Page, query: string): Promise<string> {
   await page.goto(`/?sandbox=raft&${query}`);
-  await expect(headline(page)).toContainText(/n\d leads term/, PLAYED);
+  await expect(headline(page)).toContainText(/n\d leads term/);
   return /n\d/.exec(await headline(page).innerText())![0];
 }
 
@@ -28,7 +26,7 @@ for (const members of [3, 5]) {
     await expect(button(page, "Crash before the copy")).toHaveAccessibleDescription("Write a value first.");
     await button(page, "Split the vote").click();
     await expect(page.getByText(`Staged: The leader, ${leader}, crashes.`)).toBeVisible();
-    await expect(button(page, "Play")).toBeVisible(PLAYED);
+    await expect(button(page, "Play")).toBeVisible();
     await expect(headline(page)).toContainText(/A split vote|The vote was split/);
   });
 
@@ -37,7 +35,7 @@ for (const members of [3, 5]) {
     const leader = await open(page, `members=${members}`);
     await page.keyboard.press("w");
     const announced = page.locator("[data-announcements]");
-    await expect(announced).toContainText("“x=1” is committed.", PLAYED);
+    await expect(announced).toContainText("“x=1” is committed.");
     await button(page, "More controls").click();
     await button(page, "Crash before the copy").click();
     await expect(page.getByText(`Staged: ${leader} appends “x=1”`)).toBeVisible();
@@ -46,12 +44,12 @@ for (const members of [3, 5]) {
     const noticeTop = (await page.getByText("Staged:").boundingBox())!.y;
     const pictureBottom = () => page.locator("[data-picture]").evaluate((one) => one.getBoundingClientRect().bottom);
     await expect.poll(pictureBottom).toBeLessThanOrEqual(noticeTop);
-    await expect(button(page, "Play")).toBeVisible(PLAYED);
+    await expect(button(page, "Play")).toBeVisible();
     await expect(page.locator("[data-entry]", { hasText: "x=1" })).toHaveCount(1);
     await expect(written(page, leader)).toHaveCount(1);
     await page.keyboard.press("r");
     await expect(member(page, leader)).not.toHaveAccessibleName(/crashed/);
-    await expect(written(page, leader)).toHaveCount(0, PLAYED);
+    await expect(written(page, leader)).toHaveCount(0);
   });
 
   test(
@@ -63,10 +61,10 @@ for (const members of [3, 5]) {
       const leader = await open(page, `members=${members}&rules=paper`);
       await button(page, "Partition…").click();
       await button(page, "Partition").click();
-      await button(page, `Write to ${leader}`).click(PLAYED);
-      await expect(written(page, leader)).toHaveCount(1, PLAYED);
+      await button(page, `Write to ${leader}`).click();
+      await expect(written(page, leader)).toHaveCount(1);
       await button(page, "Heal").click();
-      await expect(written(page, leader)).toHaveCount(0, PLAYED);
+      await expect(written(page, leader)).toHaveCount(0);
     },
   );
 }

@@ -56,7 +56,7 @@ test.describe(() => {
     await page.goto("/");
     const heard = await listen(page);
     await leader(page).click();
-    await expect.poll(async () => (await heard()).join(), { timeout: 45_000 }).toContain("B gets the lock.");
+    await expect.poll(async () => (await heard()).join()).toContain("B gets the lock.");
     const sentences = sentencesIn(await heard());
     expect(sentences).toEqual([...new Set(sentences)]);
     expect(sentences).toEqual(expect.arrayContaining(["You crashed n1.", "The cluster has no leader."]));

@@ -41,9 +41,7 @@ test("a lock story counts time from its start, keeps its later events, and repor
   page,
 }) => {
   await page.goto("/?sandbox&story=pause-open-write&speed=10");
-  await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible({
-    timeout: 30_000,
-  });
+  await expect(page.getByRole("heading", { name: "A’s stale write lost an update" })).toBeVisible();
   const slider = (await openPanel(page, "Timeline and captions")).getByRole("slider", { name: "Playback position" });
   await slider.press("Home");
   await expect.poll(() => virtualTime(page)).toBe(0);
