@@ -4,7 +4,7 @@ import { moveFocus } from "../../../shared/ui/focus.ts";
 import { laneIds } from "../../../shared/view/facts.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import { tokenFaces } from "../faces/token.ts";
-import { along, centreOf, clamp, lengthOf, mix } from "../marks/geometry.ts";
+import { along, centreOf, clamp, distance, lengthOf, mix } from "../marks/geometry.ts";
 import { routeBetween } from "../scene/hop-routes.ts";
 import { flag, pointStyle } from "./style.ts";
 import css from "./tokens.module.css";
@@ -44,6 +44,7 @@ export function Flights({ scene, controls }: PictureProps) {
           style={pointStyle(point)}
           data-flight={flight.kind}
           data-on-token={flag(isOnToken)}
+          data-on-member={flag(layout.lanes.some(({ disc }) => distance(disc, point) < layout.radius))}
           data-held={flag(flight.heldAt !== null)}
           tabIndex={i === 0 ? 0 : -1}
           title={controls.flightLabel(flight)}
