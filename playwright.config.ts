@@ -10,6 +10,8 @@ const executablePath = env["CHROMIUM_PATH"];
 export default defineConfig({
   testDir: "e2e",
   testMatch: "*.spec.ts",
+  // Node loads these three times as fast as Playwright compiles them.
+  build: { external: ["**/app/**", "**/engine/**"] },
   outputDir: ".tmp/e2e",
   forbidOnly: env["CI"] !== undefined,
   fullyParallel: true,

@@ -1,7 +1,8 @@
 /** On the home page, causes are seen to travel, and nothing moves while the run does not. */
 import type { Page } from "@playwright/test";
+import { linkAfter } from "../../fixtures/states.ts";
 import { REAL_TIME } from "../clock.ts";
-import { member } from "../cluster.ts";
+import { member, pause } from "../cluster.ts";
 import { button, expect, test } from "../harness.ts";
 
 test.use({ viewport: { width: 1366, height: 700 }, frameClock: REAL_TIME });
@@ -47,12 +48,12 @@ test("a handover and an election travel, and no token jumps back", async ({ page
 
 test("a pause stills every animation, and a seek or a resize leaves no token behind", async ({ page }) => {
   await page.goto("/");
-  await page.waitForFunction(() => {
-    const isCopying = document.querySelector("[data-token][data-kind=copy]") !== null;
-    if (isCopying) document.querySelector<HTMLElement>("[aria-label=Pause]")?.click();
-    return isCopying;
-  });
+  await page.waitForFunction(() => document.querySelector("[data-token]"));
+  await pause(page);
   await expect.poll(animations(page)).toBe(0);
+  // On a busy machine, a token may have arrived before the pause takes effect.
+  await page.goto(`/?autoplay=0#${await linkAfter("run; at 6; until copies")}`);
+  await expect(token(page, "copy")).toBeAttached();
   await page.setViewportSize({ width: 390, height: 800 });
   await expect(token(page, "copy").locator("i")).toBeInViewport({ ratio: 1 });
   await page.getByRole("slider").press("Home");
