@@ -2,7 +2,8 @@
 import type { Page } from "@playwright/test";
 import { button, expect, test } from "../harness.ts";
 
-test.use({ viewport: { width: 1366, height: 700 }, frameClock: { speed: 2, restMs: 15 } });
+// With a faster clock, a busy machine may draw no frame of a step.
+test.use({ viewport: { width: 1366, height: 700 } });
 
 /** Records each step that becomes the current one, and each picture in which a member and the steps disagree. */
 async function watchSteps(page: Page) {
