@@ -38,36 +38,21 @@ function explore({ lockstep }: Installed, ...args: readonly string[]) {
   return { status, stderr, ...JSON.parse(stdout) };
 }
 
-function inThreeTries<Result>(attempt: () => Result, left = 2): Result {
-  try {
-    return attempt();
-  } catch (error) {
-    if (left === 0) throw error;
-    return inThreeTries(attempt, left - 1);
-  }
-}
-
 /** The process's state as `ps` shows it, or "" if it has ended. A zombie has ended too. */
 function stateOf(pid: string): string {
   return spawnSync("ps", ["-o", "state=", "-p", pid], { encoding: "utf8" }).stdout.trim().charAt(0).replace("Z", "");
 }
 
 test("finds the example's bug, and writes a story that the page accepts", async ({ installed }) => {
-  // The bug needs bob's process to start and write while alice is paused, which a busy machine may not manage.
-  const found = inThreeTries(() => {
-    const result = explore(installed, "--junit", "junit.xml", "--", ...example(installed, "buggy"));
-    expect(result).toMatchObject({ status: 1, error: null });
-    return result;
-  });
+  const found = explore(installed, "--junit", "junit.xml", "--", ...example(installed, "buggy"));
   const failure = found.results.at(-1);
+  expect(found).toMatchObject({ status: 1, error: null });
   expect(failure).toMatchObject({ status: "failed", reproduce: expect.stringContaining(`--fault "${failure.fault}"`) });
   expect(failure.summary.join("\n")).toContain("alice changed /guests/list after losing /guests/lock.");
   expect(failure.reproduce).not.toContain("mask");
   expect(found.stderr).toContain(`lockstep.mjs open ${failure.runFile}`);
-  inThreeTries(() => {
-    const again = spawnSync("sh", ["-c", failure.reproduce], { cwd: installed.folder, encoding: "utf8" });
-    expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
-  });
+  const again = spawnSync("sh", ["-c", failure.reproduce], { cwd: installed.folder, encoding: "utf8" });
+  expect([again.status, again.stdout]).toEqual([1, expect.stringContaining("FAIL: expected alice and bob")]);
   expect(readFileSync(join(installed.folder, "junit.xml"), "utf8")).toContain('failures="1"');
   expect(await decodeFile(new Blob([readFileSync(failure.runFile)]))).toMatchObject({
     ok: true,
