@@ -76,6 +76,8 @@ export function MenuAt({ label, title, about, entries, x, y, width = 1, byKey, o
               data-danger={entry.danger === true ? "" : undefined}
               data-main={entry.isMain === true ? "" : undefined}
               onSelect={entry.onSelect}
+              // A menu may open under the pointer, and Radix would take the end of the opening click for a choice.
+              onPointerUp={(event) => event.preventDefault()}
             >
               <span>
                 {entry.title}

@@ -21,3 +21,14 @@ for (const width of [360, 530, 600, 683])
     await member(page, "n3").click({ button: "right" });
     await expect(page.getByRole("menu")).toBeInViewport({ ratio: 0.99 });
   });
+
+test("a right click chooses nothing from a menu that opens under the pointer", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 700 });
+  await page.goto(`/#${await linkAfter("run; at 2")}`);
+  await member(page, "n3").hover();
+  await page.mouse.down({ button: "right" });
+  await page.getByRole("menuitem", { name: /^Crash/ }).hover();
+  await page.mouse.up({ button: "right" });
+  await page.keyboard.press("ArrowDown");
+  await expect(page.getByRole("menuitem", { name: /^Crash/ })).toBeVisible();
+});
