@@ -13,7 +13,7 @@ import { accountFor, clusterOf } from "../shared/view/facts.ts";
 import { headline } from "./picture/headline/cluster-status.ts";
 import { lockHeadline } from "./picture/headline/lock-text.ts";
 import { fixFor } from "./live/lock/closing-offer.ts";
-import { lockSummarySelector } from "./picture/headline/summary.ts";
+import { summaryOf } from "./picture/headline/summary.ts";
 import { latestNote } from "./live/panels/note-line.tsx";
 import { noteLine } from "./picture/headline/note-text.ts";
 import { writeStage } from "./live/panels/write-results.tsx";
@@ -131,8 +131,7 @@ describe("in the Locks sandbox", () => {
       LAB_CASES.find((story) => story.id === id),
       id,
     ).lab;
-  const titleOf = (view: Mirror) =>
-    lockHeadline(EN, present(lockSummarySelector()({ view, playing: false, speed: 1 }), "a summary"))[0];
+  const titleOf = (view: Mirror) => lockHeadline(EN, summaryOf(present(view.lab, "a lab"), view.at))[0];
   const headlineAfter = async (id: string, ...steps: (number | object)[]) => {
     const lab = labOf(id);
     const { view } = await play({ seed: 1, config: labRunConfig(lab) }, lab.warmUp / MS, ...steps);

@@ -7,14 +7,13 @@ import { electionNews } from "./election-news.ts";
 import type { Facts, Headline, Rule } from "./rule.ts";
 import { summaryOf } from "./summary.ts";
 
-type Given = Partial<Pick<Facts, "summary" | "chain" | "incident">>;
+type Given = Partial<Pick<Facts, "chain" | "incident">>;
 
-/** @param given `summary` may be an older one, so that a state that passes too quickly to be read is skipped */
 export type HeadlineOf = (view: Mirror, language: Language, given?: Given) => Headline;
 
 export function factsOf(view: Mirror, language: Language, given: Given = {}): Facts {
   const { chain = null, incident = null } = given;
-  const { summary = view.lab && summaryOf(view.lab, view.at, incident) } = given;
+  const summary = view.lab && summaryOf(view.lab, view.at, incident);
   return { view, language, summary, chain, incident, election: electionNews(view, language) };
 }
 

@@ -5,12 +5,9 @@ import {
   type ProcessId,
   type ResourceWrite,
   SECOND,
-  share,
   updatesLost,
 } from "../../../../engine/index.ts";
 import { awaitsToken, isInWait, type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
-import type { Speed } from "../../../shared/speed.ts";
-import type { Mirror } from "../../../shared/view/mirror.ts";
 
 export interface LockSummary {
   readonly verdict: LockVerdict;
@@ -80,37 +77,4 @@ function overwrittenBy(event: number | undefined, { resource }: LabView): LockSu
   const [before, write] = [writes[stale - 1], writes[stale]];
   if (before?.count === undefined || write?.count === undefined) return null;
   return { wrote: write.count.value, client: before.client, value: before.count.value };
-}
-
-/** Every handover briefly passes through these states. */
-const PASSING: ReadonlySet<LockVerdict["is"]> = new Set(["free", "unaware", "releasing"]);
-/** The wall time that such a state must last to be readable. */
-const READABLE: Micros = 300_000;
-const FASTEST = 10;
-
-interface Playing {
-  readonly view: Mirror;
-  readonly playing: boolean;
-  readonly speed: Speed;
-}
-
-/**
- * Returns the same object while the summary is unchanged, because the view changes with every message. During playback
- * it skips states that are too brief to read. Stepping or slow motion shows them all.
- */
-export function lockSummarySelector(): (state: Playing) => LockSummary | null {
-  let last: LockSummary | null = null;
-  let since: Micros | null = null;
-  return ({ view: { lab, at }, playing, speed }) => {
-    const summary = lab && summaryOf(lab, at);
-    const isNews = summary !== null && last !== null && summary.verdict.is !== last.verdict.is;
-    if (playing && speed !== "auto" && isNews && PASSING.has(summary.verdict.is)) {
-      since ??= at;
-      const lasted = (at - since) / (speed === "max" ? FASTEST : speed);
-      if (lasted >= 0 && lasted < READABLE) return last;
-    }
-    since = null;
-    last = share(last, summary);
-    return last;
-  };
 }
