@@ -21,6 +21,7 @@ const SLOW = ["{app,e2e,engine,scripts}/**/*.slow.test.{ts,tsx}"];
 const SWEEPS = [
   "e2e/contracts/narration/narration.test.ts",
   "engine/guest/{real-ioredis,real-pg,samples,variants}.test.ts",
+  "e2e/conformance/incidents/real-etcd.test.ts",
   "engine/verify/search/{cases,report-cards}.test.ts",
 ];
 

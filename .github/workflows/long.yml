@@ -27,6 +27,7 @@ jobs:
           - "live: etcd"
           - "live: etcd 3.4.23"
           - "live: etcd-faults"
+          - "live: incidents on etcd"
           - "live: etcdctl"
           - "live: redis"
           - "live: zookeeper"

@@ -31,6 +31,7 @@ const SETUP_FIELDS = Object.keys({
   durable: true,
   sequenceFrom: true,
   timers: true,
+  writer: true,
 } satisfies Record<keyof LabSetup, true>);
 const CLIENT_FIELDS: readonly (keyof LabClientSpec)[] = ["startAt", "params", "variant", "program", "server"];
 const OPTIONAL_PARAMS: readonly (keyof LockParams)[] = ["twice", "again", "knowsRoot", "trial", "options", "orders"];
@@ -129,8 +130,8 @@ export function assertLab(lab: LabConfig): void {
 
 function unknownFieldOf(lab: LabConfig): UnknownField | null {
   const params = [...Object.keys(DEFAULT_PARAMS), ...OPTIONAL_PARAMS];
-  const { raft }: SystemInfo = SYSTEM_INFO[backingSystemOf(lab.system)];
-  const ofSetup = SETUP_FIELDS.filter((field) => field !== "timers" || raft !== undefined);
+  const { raft, hasWriter }: SystemInfo = SYSTEM_INFO[backingSystemOf(lab.system)];
+  const ofSetup = SETUP_FIELDS.filter((field) => (field !== "timers" || raft) && (field !== "writer" || hasWriter));
   const [first = null] = [
     ...unknownIn("setup", lab.setup, ofSetup),
     ...unknownIn("params", lab.params, params),

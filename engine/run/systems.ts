@@ -63,6 +63,8 @@ function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {
   return {
     describe: describeLab(system.describe),
     callIn: (data) => callIn(system, data),
+    trackWrites: system.trackWrites,
+    logsAside: system.logsAside,
     clients: clientIds(lab),
     closeUp: () => closeUpOf(lab),
     folds: { ...ofServers, lab: new LabFold(lab, saved.lab, undefined, engine) },

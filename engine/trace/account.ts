@@ -4,6 +4,7 @@
  */
 import type { Micros } from "../base/units.ts";
 import { linkKey, type ProcessId } from "../bus/command.ts";
+import type { Cost } from "./cost.ts";
 import type { CounterRead, Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
 import { BELIEFS, covers, type Span, type SpanKind } from "./spans.ts";
 import type { RegisterCall, RunScene } from "./view.ts";
@@ -32,6 +33,7 @@ export interface Account {
   readonly reads?: readonly CounterRead[];
   /** The writes and reads of the register. */
   readonly requests: readonly RegisterCall[];
+  readonly cost: Cost;
   /** The notable events. */
   readonly events: readonly RunScene[];
 }

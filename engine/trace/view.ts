@@ -7,10 +7,12 @@
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, LinkQuality, MessageId, ProcessId, RaftSettings } from "../bus/command.ts";
 import type { NoteCategory } from "../bus/note-category.ts";
+import type { CostView } from "./cost.ts";
+import type { LinksView } from "./links.ts";
 import type { Span } from "./spans.ts";
 import type { Timing } from "./timing.ts";
 import type { ProcessLiveness } from "./liveness.ts";
-import type { PartChanges, PartsShown, TableChange } from "./part.ts";
+import type { PartChange, PartChanges, PartsShown, TableChange } from "./part.ts";
 
 export type MemberRole = "follower" | "pre-candidate" | "candidate" | "leader" | "learner";
 
@@ -229,6 +231,16 @@ export interface ViolationView {
 export interface SlowView {
   readonly disks: readonly { readonly id: ProcessId; readonly takes: Micros }[];
   readonly links: readonly (LinkEnds & { readonly takes: Micros })[];
+  /** The running fsyncs that take longer than a heartbeat interval. Those that a member has queued count as one. */
+  readonly syncs: readonly { readonly id: ProcessId; readonly from: Micros; readonly to: Micros }[];
+}
+
+/** A member's place in the newest configuration that any member has applied. */
+export interface MemberPlace {
+  readonly id: ProcessId;
+  readonly is: "voter" | "learner" | "removed";
+  /** False from its addition, or the loss of its machine, until a process starts there. A crash does not change it. */
+  readonly isStarted: boolean;
 }
 
 export interface SimulationView extends PartsShown {
@@ -243,7 +255,11 @@ export interface SimulationView extends PartsShown {
   /** The cut directions, as `linkKey` strings. */
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
+  readonly links: LinksView;
   readonly slow: SlowView;
+  /** Empty where the servers hold no elections. A machine that was never added has no place. */
+  readonly membership: readonly MemberPlace[];
+  readonly cost: CostView;
   readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
   readonly timing: Timing;
@@ -301,7 +317,10 @@ export interface Delta {
   readonly landed?: readonly MessageId[];
   readonly cuts?: readonly string[];
   readonly network?: LinkQuality;
+  readonly links?: LinksView;
   readonly slow?: SlowView;
+  readonly membership?: readonly MemberPlace[];
+  readonly cost?: PartChange<CostView>;
   readonly recovery?: RecoveryView;
   readonly settings?: RaftSettings;
   readonly timing?: Timing;

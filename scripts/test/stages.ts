@@ -60,6 +60,7 @@ export const STAGES: readonly Stage[] = [
   live("etcd", 220, "--topics", "all", "--release", "3.7.4"),
   { name: "live: etcd 3.4.23", alone: true, long: liveOldEtcd },
   live("etcd-faults", 1, "--release", "3.7.4"),
+  { name: "live: incidents on etcd", alone: true, long: vitest("e2e/conformance/incidents/real-etcd") },
   live("etcdctl", 50, "--release", "3.7.4"),
   live("redis", 300, "--release", "8.8.0"),
   live("zookeeper", 300, "--release", "3.9.6"),

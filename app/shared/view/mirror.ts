@@ -17,6 +17,7 @@ import {
   type LogView,
   type MemberView,
   type MessageId,
+  NO_COST,
   NO_PARTS,
   NO_STATUS,
   type Note,
@@ -38,6 +39,8 @@ export interface Mirror extends SimulationView {
   readonly isInBeat?: true;
 }
 
+const NO_LINK = { latencyMin: 0, latencyMax: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+
 /** Before the first keyframe. */
 export const EMPTY_MIRROR: Mirror = {
   at: 0,
@@ -47,9 +50,12 @@ export const EMPTY_MIRROR: Mirror = {
   clients: new Map(),
   flights: new Map(),
   cuts: new Set(),
-  network: { latencyMin: 0, latencyMax: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
+  network: NO_LINK,
+  links: { ofClients: NO_LINK, own: [] },
   recovery: { lost: [], restoreCount: 0 },
-  slow: { disks: [], links: [] },
+  slow: { disks: [], links: [], syncs: [] },
+  membership: [],
+  cost: NO_COST,
   settings: { preVote: false, checkQuorum: false, readOnly: "safe", broken: [] },
   timing: TIMINGS.etcd,
   violation: null,
@@ -77,7 +83,10 @@ export function applyDelta(before: Mirror, delta: Delta): Mirror {
     cuts: applyCuts(before.cuts, delta.cuts, whole),
     network: share(before.network, delta.network ?? before.network),
     recovery: share(before.recovery, delta.recovery ?? before.recovery),
+    links: share(before.links, delta.links ?? before.links),
     slow: share(before.slow, delta.slow ?? before.slow),
+    membership: share(before.membership, delta.membership ?? before.membership),
+    cost: delta.cost === undefined ? before.cost : applyPart(before.cost, delta.cost, whole),
     settings: share(before.settings, delta.settings ?? before.settings),
     timing: share(before.timing, delta.timing ?? before.timing),
     violation: applyViolation(before, delta),

@@ -35,13 +35,14 @@ const idOf = (name: string) => (/^[A-Z]$/.test(name) ? `c${name.charCodeAt(0) - 
 
 /** The home page's lab, with changes such as `servers=5`. */
 function labWith(settings: string[]): LabConfig {
-  const { program, servers, clients, fenced, deadline, replicas } = Object.fromEntries(
+  const { program, servers, clients, fenced, deadline, replicas, writer } = Object.fromEntries(
     settings.map((one) => one.split("=")),
   );
   const declared = DECLARED.find(({ id }) => id === program);
   const lab = withClients(declared ? withProgram(HOME, declared) : HOME, Number(clients ?? 3));
   const params = { ...lab.params, replicas: Number(replicas ?? 0), ...(deadline === "off" && { ownDeadline: false }) };
-  return { ...lab, params, servers: Number(servers ?? lab.servers), fenced: fenced === "on" };
+  const setup = writer === "on" && { setup: { ...lab.setup, writer: true } };
+  return { ...lab, params, servers: Number(servers ?? lab.servers), fenced: fenced === "on", ...setup };
 }
 
 function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunConfig): Command[] {
@@ -104,8 +105,9 @@ export class ScriptedRun {
     const lab = labWith(settings.split(" "));
     const isSandbox = settings.startsWith("run etcd");
     const etcd = specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7);
+    const writer = settings.includes("writer=on") && { etcd: { ...etcd.config.etcd, writer: true } };
     this.spec = isSandbox
-      ? { ...etcd, config: { ...etcd.config, clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0) } }
+      ? { ...etcd, config: { ...etcd.config, ...writer, clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0) } }
       : { seed: Number(/seed=(\d+)/.exec(settings)?.[1] ?? 1), config: labRunConfig(lab) };
     if (settings.startsWith("run raft")) this.spec = raftSpec(settings);
     this.origin = this.spec.config.lab?.warmUp ?? 0;

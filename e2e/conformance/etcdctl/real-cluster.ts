@@ -114,6 +114,12 @@ export class RealEtcdCluster {
     return killAndWait(this.#running.get(this.#machine(name)));
   }
 
+  /** Stops a member gracefully, and resolves when it has exited. */
+  async stop(name: string): Promise<void> {
+    const child = this.#running.get(this.#machine(name));
+    if (child?.kill("SIGTERM") === true) await once(child, "exit");
+  }
+
   /**
    * Waits until the running members agree on a running leader and on the applied index, or, if they lack a quorum,
    * until they have no leader.

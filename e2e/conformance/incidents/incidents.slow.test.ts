@@ -1,8 +1,8 @@
 /** Incidents whose outcomes were measured on etcd 3.7.4 with clientv3. Each fault lasts 20 s, and has ten seeds here. */
 import { describe, expect, it } from "vitest";
-import { MS } from "../../../engine/base/units.ts";
-import type { Command, ProcessId } from "../../../engine/bus/command.ts";
+import type { ProcessId } from "../../../engine/bus/command.ts";
 import { Cluster, MEMBERS, type Setup } from "./cluster.ts";
+import { fsync } from "./faults.ts";
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
@@ -15,12 +15,6 @@ function lostIn(setup: Setup, incident: (cluster: Cluster) => ProcessId[]): numb
   expect(fates.length).toBeGreaterThanOrEqual(5);
   return fates.filter(Boolean).length / fates.length;
 }
-
-const fsync = (process: ProcessId, ms: number): Command => ({
-  type: "disk",
-  process,
-  quality: { fsyncMin: ms * MS, fsyncMax: ms * MS, tornWrites: true },
-});
 
 describe("a leader whose fsync takes 4 s", () => {
   const slowDisk = (at: (cluster: Cluster) => ProcessId[]) => (cluster: Cluster) => {
@@ -102,7 +96,7 @@ describe("a graceful stop", () => {
 
   it.each(SEEDS)("of a leader stalls writes for at most 0.3 s, against 0.1 to 0.2 s in etcd (seed %i)", (seed) => {
     const { cluster, now, elected, exited } = stopLeader({}, seed);
-    expect(cluster.stallSince(now)).toBeLessThanOrEqual(0.3);
+    expect(cluster.figuresSince(now).gap).toBeLessThanOrEqual(0.3);
     expect(cluster.timesOf("call-failed").length).toBeLessThanOrEqual(2);
     expect(elected).toBeLessThan(exited);
     expect(exited).toBeLessThan(0.5);
@@ -147,7 +141,7 @@ it("a rolling restart stalls writes only if it kills, as etcd did for 1.2 to 1.5
       cluster.wait(7);
     }
     expect(cluster.clients.filter((id) => cluster.hasLost(id))).toEqual([]);
-    return cluster.stallSince(now);
+    return cluster.figuresSince(now).gap;
   };
   expect(stallOf("crash")).toBeGreaterThan(1);
   expect(stallOf("stop")).toBeLessThanOrEqual(0.3);

@@ -3,8 +3,9 @@ import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../bus/command.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
-import { MEMBER_IDS, startSettings } from "../../systems/contract/cluster.ts";
+import { startSettings } from "../../systems/contract/cluster.ts";
 import { type Timing, timingOf } from "../../systems/contract/config.ts";
+import { joinsMembers, type LinksView, usualQuality } from "../../trace/links.ts";
 import { sidesOf } from "../../trace/quorum.ts";
 import type { MemberView, RecoveryView, SlowView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
@@ -16,6 +17,7 @@ import { NO_RECOVERY, recoveryAfter } from "./recovery.ts";
 export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
+  readonly links: LinksView;
   readonly slow: SlowView;
   readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
@@ -26,7 +28,8 @@ export function startConditions(config: RunConfig): ConditionsView {
   return {
     cuts: [],
     network: config.network,
-    slow: { disks: [], links: [] },
+    links: { ofClients: config.network, own: [] },
+    slow: { disks: [], links: [], syncs: [] },
     recovery: NO_RECOVERY,
     settings: startSettings(config),
     timing: timingOf(config),
@@ -50,7 +53,9 @@ export class Conditions {
   }
 
   /** Call before the event updates the member's view. */
-  addRecovery(member: MemberView, event: AnyEvent): void {
+  addOfMember(traced: TraceEvent, member: MemberView, event: AnyEvent): void {
+    if (event.type === "sync-began") this.#onSyncStart(traced, member.id, event.endsAt);
+    else if (this.view.slow.syncs.length > 0) this.#endSync(traced, member.id);
     const recovery = recoveryAfter(this.view.recovery, member, event);
     if (recovery !== this.view.recovery) this.view = { ...this.view, recovery: recovery };
   }
@@ -73,10 +78,10 @@ export class Conditions {
         return this.#notes.add(traced, "founded", { machine: event.machine });
       case "network":
         this.view = { ...this.view, network: event.quality };
-        this.#setSlow({ links: this.view.slow.links.filter((link) => !joinsMembers(link)) });
+        this.#setLinks(this.view.links.own.filter((link) => !joinsMembers(link)));
         return this.#notes.add(traced, "network-changed", {});
       case "link":
-        return this.#onLinkChange(traced, event.link, event.quality.latencyMax);
+        return this.#onLinkChange(traced, event.link, event.quality);
       case "disk":
         return this.#onDiskChange(traced, event.quality.fsyncMax);
       case "settings": {
@@ -96,23 +101,46 @@ export class Conditions {
   }
 
   /** Notes an fsync that takes longer than a heartbeat interval, because it explains a silent leader. */
-  onSyncStart(traced: TraceEvent, endsAt: Micros): void {
-    const takes = endsAt - traced.at;
-    if (takes > this.#heartbeat) this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
+  #onSyncStart(traced: TraceEvent, id: ProcessId, to: Micros): void {
+    const takes = to - traced.at;
+    if (takes <= this.#heartbeat) return;
+    const { syncs } = this.view.slow;
+    const from = syncs.find((sync) => sync.id === id)?.from ?? traced.at;
+    this.#setSlow({ syncs: [...syncs.filter((sync) => sync.id !== id), { id, from, to }] });
+    this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
   }
 
-  #onLinkChange(traced: TraceEvent, link: LinkEnds, takes: Micros): void {
-    const isSlow = takes > (joinsMembers(link) ? this.view : this.#config).network.latencyMax;
-    const others = this.view.slow.links.filter((other) => linkKey(other) !== linkKey(link));
-    this.#setSlow({ links: isSlow ? [...others, { ...link, takes }] : others });
-    this.#notes.add(traced, isSlow ? "link-slow" : "link-changed", { ...link, ms: inMs(takes) });
+  #endSync({ at, event: { type } }: TraceEvent, id: ProcessId): void {
+    const { syncs } = this.view.slow;
+    const sync = syncs.find((one) => one.id === id);
+    if (sync === undefined) return;
+    const hasEnded =
+      type === "synced" ? at >= sync.to : type === "crashed" || type === "panicked" || type === "retired";
+    if (hasEnded) this.#setSlow({ syncs: syncs.filter((one) => one !== sync) });
+  }
+
+  #onLinkChange(traced: TraceEvent, { from, to }: LinkEnds, quality: LinkQuality): void {
+    const isOther = (link: LinkEnds): boolean => link.from !== from || link.to !== to;
+    this.#setLinks([...this.view.links.own.filter(isOther), { from, to, quality }]);
+    const what = this.view.slow.links.every(isOther) ? "link-changed" : "link-slow";
+    this.#notes.add(traced, what, { from, to, ms: inMs(quality.latencyMax) });
+  }
+
+  #setLinks(own: LinksView["own"]): void {
+    this.view = { ...this.view, links: { ...this.view.links, own } };
+    const slow = own.filter((link) => link.quality.latencyMax > usualQuality(this.view, link).latencyMax);
+    this.#setSlow({ links: slow.map(({ from, to, quality }) => ({ from, to, takes: quality.latencyMax })) });
   }
 
   #onDiskChange(traced: TraceEvent, takes: Micros): void {
     const id = traced.process as ProcessId;
     const isSlow = takes > this.#config.disk.fsyncMax;
     const others = this.view.slow.disks.filter((other) => other.id !== id);
-    this.#setSlow({ disks: isSlow ? [...others, { id, takes }] : others });
+    // A faster disk also shortens the fsyncs that are running (`Machines.shortenSyncs`).
+    const syncs = this.view.slow.syncs.map((sync) =>
+      sync.id === id ? { ...sync, to: Math.min(sync.to, traced.at + takes) } : sync,
+    );
+    this.#setSlow({ disks: isSlow ? [...others, { id, takes }] : others, syncs });
     this.#notes.add(traced, isSlow ? "disk-slow" : "disk-changed", { ms: inMs(takes) });
   }
 
@@ -148,10 +176,6 @@ export class Conditions {
       this.#members.all().every((other) => other.id === id || (isWay(id, other.id) && isWay(other.id, id)))
     );
   }
-}
-
-function joinsMembers({ from, to }: LinkEnds): boolean {
-  return MEMBER_IDS.includes(from) && MEMBER_IDS.includes(to);
 }
 
 function inMs(span: Micros): number {

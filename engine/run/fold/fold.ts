@@ -11,6 +11,7 @@ import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import { memberIds } from "../../systems/contract/cluster.ts";
 import type { AccountWriter, PartFold, PartStates } from "../../systems/contract/fold.ts";
+import { COSTS_KEPT } from "../../trace/cost.ts";
 import type { PartChanges } from "../../trace/part.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import { SPANS_KEPT } from "../../trace/spans.ts";
@@ -31,9 +32,12 @@ import type { RunConfig } from "../config.ts";
 import { Candidacies } from "./candidacies.ts";
 import { Clients, type ClientsState, newClient } from "./clients.ts";
 import { Conditions, type ConditionsView, startConditions } from "./conditions.ts";
+import { Costs, type CostsState, NO_COSTS } from "./costs.ts";
 import { Flights, type FlightState } from "./flights.ts";
+import { NO_INTERVALS } from "./intervals.ts";
 import { Logs, type LogsState } from "./logs.ts";
 import { type MemberDraft, MemberViews } from "./members.ts";
+import { membershipAfter, type MembershipState, NO_MEMBERSHIP } from "./membership.ts";
 import { MessageFaults } from "./message-faults.ts";
 import { Notes } from "./notes.ts";
 import { fromEach, type Parts } from "./parts.ts";
@@ -58,7 +62,9 @@ export interface FoldState {
   readonly clients: ClientsState;
   readonly travelling: readonly FlightState[];
   readonly status: ClusterStatus;
+  readonly membership: MembershipState;
   readonly spans: SpansState;
+  readonly costs: CostsState;
   readonly candidacies: readonly Candidacy[];
   readonly notes: readonly Note[];
   readonly sceneDetector: SceneDetectorState;
@@ -84,6 +90,7 @@ export class Fold {
   #n = 0;
   #messages: number;
   #violation: ViolationView | null;
+  #membership: MembershipState;
   /** The values in the last delta. Changes are detected by identity. */
   #published: Partial<Delta>;
   readonly #conditions: Conditions;
@@ -91,6 +98,7 @@ export class Fold {
   readonly #sceneDetector: SceneDetector;
   readonly #spans: Spans;
   readonly #statuses: Statuses;
+  readonly #costs: Costs;
   readonly #candidacies: Candidacies;
   readonly #logs: Logs;
   readonly #clients: Clients;
@@ -108,7 +116,7 @@ export class Fold {
     this.#main = Object.entries<PartFold<unknown>>(parts.folds).at(-1);
     this.#parts = parts;
     this.#violation = state.violation;
-    this.#published = { ...state.conditions, violation: state.violation, status: state.status };
+    this.#membership = state.membership;
     this.#messages = state.counts.messages;
     const cluster = () => ({ members: this.#members.all(), cuts: new Set(this.#conditions.view.cuts) });
     this.#sceneDetector = new SceneDetector(state.sceneDetector, config, cluster, isComplete);
@@ -127,6 +135,14 @@ export class Fold {
     const seenBy = { logs: this.#logs, clients: this.#clients, notes: this.#notes };
     this.#members = new MemberViews(seenBy, state.members, state.counts.roles);
     this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
+    const sources = {
+      conditions: this.#conditions,
+      members: this.#members,
+      statuses: this.#statuses,
+      logs: this.#logs,
+    };
+    this.#costs = new Costs(state.costs, { ...sources, parts }, isComplete ? Number.POSITIVE_INFINITY : COSTS_KEPT);
+    this.#published = this.#wholeValues();
     this.#flights = new Flights(parts.describe, state.travelling);
     this.#messageFaults = config.lab && new MessageFaults(parts.clients, this.#flights, this.#spans, this.#notes);
     this.#folds.at(-1)?.attach?.(this.#writer(isComplete));
@@ -179,6 +195,7 @@ export class Fold {
     this.#at = at;
     this.#n = n;
     for (const fold of this.#folds) fold.settle(at);
+    this.#costs.settle(at);
     this.#sceneDetector.settle();
     if (violation?.event !== this.#violation?.event) this.#violation = violation;
   }
@@ -191,18 +208,22 @@ export class Fold {
   #add(traced: TraceEvent): void {
     this.#at = traced.at;
     if (this.#folds.length > 0) this.#addToParts(traced);
+    this.#costs.addToWrites(traced);
     const { process, event } = traced;
     if (this.#addMessage(traced, event)) return;
     // Nine in ten of the remaining events belong to members, so look there first.
     const member = process === null ? null : this.#members.draft(process);
     if (member !== null) {
-      if (event.type === "sync-began") this.#conditions.onSyncStart(traced, event.endsAt);
-      this.#conditions.addRecovery(member, event);
-      if (this.#members.addFrequent(traced, member, event)) return;
+      this.#conditions.addOfMember(traced, member, event);
+      if (this.#members.addFrequent(traced, member, event)) return this.#costs.addFrequent(traced, member, event);
       this.#addMember(traced, member);
-    } else if (process === null) this.#conditions.add(traced, event);
-    else this.#addClient(traced, process);
+      this.#membership = membershipAfter(this.#membership, member, event, this.#members);
+    } else if (process === null) {
+      this.#conditions.add(traced, event);
+      if (event.type === "founded") this.#membership = NO_MEMBERSHIP;
+    } else this.#addClient(traced, process);
     this.#statuses.add(traced);
+    if (member !== null || process === null) this.#costs.add(traced);
   }
 
   #addClient(traced: TraceEvent, process: MemberDraft["id"]): void {
@@ -258,19 +279,26 @@ export class Fold {
       flights,
       landed,
       spans: this.#spans.kept.takeChanges(),
+      cost: this.#costs.delta(),
       candidacies: this.#candidacies.takeChanges(),
       notes,
       scenes,
       parts,
     };
     const published = this.#published;
-    this.#published = { ...this.#conditions.view, violation: this.#violation, status: this.#statuses.view };
+    this.#published = this.#wholeValues();
     const delta: Delta & Record<string, unknown> = { whole: false, at: this.#at, n: this.#n };
     for (const [name, list] of Object.entries(lists satisfies { [K in keyof Delta]?: Delta[K] | null }))
       if ((Array.isArray(list) ? list : Object.keys(list ?? {})).length > 0) delta[name] = list;
     for (const [name, value] of Object.entries(this.#published))
       if (value !== published[name as keyof Delta]) delta[name] = value;
     return delta;
+  }
+
+  /** The values that a delta replaces as a whole. */
+  #wholeValues(): Partial<Delta> {
+    const membership = this.#membership.places;
+    return { ...this.#conditions.view, membership, violation: this.#violation, status: this.#statuses.view };
   }
 
   /** The complete view, for a receiver with no prior state. */
@@ -284,10 +312,9 @@ export class Fold {
       logs: this.#logs.all(),
       clients: this.#clients.all(),
       flights: this.#flights.all(this.#at),
-      ...this.#conditions.view,
-      violation: this.#violation,
-      status: this.#statuses.view,
+      ...this.#wholeValues(),
       spans: { changed: this.#spans.kept.all() },
+      cost: this.#costs.keyframe(),
       candidacies: this.#candidacies.all,
       notes: this.#notes.state(),
       scenes: this.#sceneDetector.state().scenes,
@@ -327,7 +354,9 @@ export class Fold {
       clients: this.#clients.state(),
       travelling: this.#flights.state(),
       status: this.#statuses.view,
+      membership: this.#membership,
       spans: this.#spans.state(),
+      costs: this.#costs.state(),
       candidacies: this.#candidacies.all,
       notes: this.#notes.state(),
       sceneDetector: this.#sceneDetector.state(),
@@ -391,7 +420,9 @@ function startState(config: RunConfig, { clients }: Parts): FoldState {
     clients: { clients: clients.map(newClient), owners: [] },
     travelling: [],
     status: NO_STATUS,
-    spans: { all: [], open: [] },
+    membership: NO_MEMBERSHIP,
+    spans: NO_INTERVALS,
+    costs: NO_COSTS,
     candidacies: [],
     notes: [],
     sceneDetector: { scenes: [], reported: [] },

@@ -6,6 +6,8 @@ import type { PartFold, PartFolds, PartStates } from "../../systems/contract/fol
 import type { ClusterSystem, System } from "../../systems/contract/system.ts";
 
 export interface Parts extends Pick<System, "describe" | "callIn"> {
+  readonly trackWrites?: System["trackWrites"] | undefined;
+  readonly logsAside?: System["logsAside"] | undefined;
   /** The clients shown on the stage. */
   readonly clients: readonly ProcessId[];
   /** Clients that are shown once they have been spawned. */
@@ -17,14 +19,14 @@ export interface Parts extends Pick<System, "describe" | "callIn"> {
 }
 
 export function partsOf(
-  { describe, callIn, cluster, folds }: ClusterSystem,
+  { describe, callIn, cluster, folds, trackWrites, logsAside }: ClusterSystem,
   config: ClusterConfig,
   saved: PartStates,
 ): Parts {
   const all = cluster(config).filter(({ kind }) => kind === "client");
   const clients = all.flatMap(({ id, present }) => (present ? [id] : []));
   const spareClients = all.flatMap(({ id, present }) => (present ? [] : [id]));
-  return { describe, callIn, clients, spareClients, folds: folds?.(config, saved) ?? {} };
+  return { describe, callIn, trackWrites, logsAside, clients, spareClients, folds: folds?.(config, saved) ?? {} };
 }
 
 /** Maps each reducer with `take`, keyed by part id, and omits null results. */

@@ -2,51 +2,34 @@
 import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import type { Span, SpanContent } from "../../trace/spans.ts";
-import { TrackedMap } from "../../trace/tracked-map.ts";
+import type { TrackedMap } from "../../trace/tracked-map.ts";
+import { Intervals, type IntervalsState } from "./intervals.ts";
 
-export interface SpansState {
-  readonly all: readonly Span[];
-  /** The ids of the open spans, by process and slot. */
-  readonly open: readonly (readonly [string, number])[];
-}
+export type SpansState = IntervalsState<Span>;
 
 export class Spans {
   readonly kept: TrackedMap<number, Span>;
-  readonly #open: Map<string, number>;
-  readonly #limit: number;
-  #count: number;
+  readonly #intervals: Intervals<Span>;
 
-  constructor({ all, open }: SpansState, limit: number) {
-    this.kept = new TrackedMap(all);
-    this.#open = new Map(open);
-    this.#limit = limit;
-    this.#count = all.at(-1)?.id ?? 0;
+  constructor(state: SpansState, limit: number) {
+    this.#intervals = new Intervals(state, limit);
+    this.kept = this.#intervals.kept;
   }
 
   openIn(process: ProcessId, slot: string): Span | undefined {
-    return this.kept.get(this.#open.get(`${process} ${slot}`) ?? 0);
+    return this.#intervals.openIn(`${process} ${slot}`);
   }
 
   /** Ends the slot's span and begins the next one, unless the state is unchanged. Null leaves the slot empty. */
   set(process: ProcessId, slot: string, next: SpanContent | null, at: Micros, event: number): void {
     const last = this.openIn(process, slot);
     if ((["kind", "term", "other", "text"] as const).every((field) => last?.[field] === next?.[field])) return;
-    if (last !== undefined) this.kept.put({ ...last, to: at, ended: event });
-    if (next === null) return void this.#open.delete(`${process} ${slot}`);
-    this.#count += 1;
-    this.#open.set(`${process} ${slot}`, this.#count);
-    this.kept.put({ id: this.#count, process, ...next, from: at, to: null, began: event, ended: 0 });
-    while (this.kept.size - this.#open.size > this.#limit) this.kept.remove(this.#firstToEnd());
-  }
-
-  /** The span that began first may be a leadership that has only just ended, so the end decides which one is dropped. */
-  #firstToEnd(): number {
-    let first = { id: 0, to: Infinity };
-    for (const { id, to } of this.kept.values()) if (to !== null && to < first.to) first = { id, to };
-    return first.id;
+    const key = `${process} ${slot}`;
+    this.#intervals.close(key, { to: at, ended: event });
+    if (next !== null) this.#intervals.open(key, { process, ...next, from: at, began: event, ended: 0 });
   }
 
   state(): SpansState {
-    return { all: this.kept.all(), open: [...this.#open] };
+    return this.#intervals.state();
   }
 }

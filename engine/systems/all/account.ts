@@ -4,10 +4,11 @@ import { clientName } from "../../trace/names.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import { etcdAccount, etcdClientName } from "../etcd/account.ts";
 import type { Account } from "../../trace/account.ts";
+import { costIn, NO_COST } from "../../trace/cost.ts";
 import { applyPart, type PartsShown } from "../../trace/part.ts";
 import type { Delta, SimulationView } from "../../trace/view.ts";
 
-type Source = Pick<SimulationView, "members" | "clients" | "spans" | "scenes" | keyof PartsShown>;
+type Source = Pick<SimulationView, "members" | "clients" | "spans" | "cost" | "scenes" | keyof PartsShown>;
 
 /** The name that the page shows for a process. Numbered clients are named by letters, and the others by their ids. */
 export function nameOf({ etcd, lab }: Pick<PartsShown, "etcd"> & Partial<PartsShown>, id: ProcessId): string {
@@ -33,6 +34,7 @@ export function accountOf(view: Source): Account {
     writes: lab?.resource?.writes ?? [],
     ...(lab?.resource?.counter && { reads: lab.resource.counter.reads }),
     requests: [...clients.values()].flatMap(({ requests }) => requests).sort((a, b) => a.askedAt - b.askedAt),
+    cost: costIn(view.cost),
     events: scenes,
   };
 }
@@ -42,6 +44,7 @@ export function accountIn({
   members = [],
   clients = [],
   spans,
+  cost,
   scenes = [],
   parts = {},
 }: Delta): PartsShown & { account: Account } {
@@ -51,6 +54,9 @@ export function accountIn({
     lab: parts.lab === undefined ? null : applyPart(null, parts.lab, true),
     etcd: parts.etcd === undefined ? null : applyPart(null, parts.etcd, true),
   } as PartsShown;
-  const view = { ...shown, members: byId(members), clients: byId(clients), spans: byId(spans?.changed ?? []), scenes };
-  return { ...shown, account: accountOf(view) };
+  const lists = { members: byId(members), clients: byId(clients), spans: byId(spans?.changed ?? []), scenes };
+  return {
+    ...shown,
+    account: accountOf({ ...shown, ...lists, cost: cost ? applyPart(NO_COST, cost, true) : NO_COST }),
+  };
 }

@@ -83,6 +83,8 @@ export interface SystemInfo {
   readonly console?: LabConsole;
   /** Set if its servers run Raft. `unchecked` lists the invariants that its trace cannot violate. */
   readonly raft?: { readonly unchecked: readonly InvariantName[] };
+  /** Set if a steady writer can run beside a lock. */
+  readonly hasWriter?: true;
   /** Set if the first server is a primary that the others replicate, and may therefore lag behind. */
   readonly hasPrimary?: true;
   /** The part of the view from which the whole stack is drawn, and whether that suits a lock that does not say so. */

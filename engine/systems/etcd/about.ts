@@ -21,6 +21,8 @@ export interface EtcdOptions {
   readonly console?: boolean;
   /** Whether to add the example services: a proxy, and three API servers that register under leases. */
   readonly services?: boolean;
+  /** Whether to add the steady writer, which starts ten puts a second. */
+  readonly writer?: boolean;
   /** Set if external clients connect. They reach n1, n2, … at these loopback ports. */
   readonly outside?: { readonly ports: readonly number[] };
 }
@@ -33,6 +35,8 @@ declare module "../contract/config.ts" {
   interface LabSetup {
     /** Whether the leader checkpoints the remaining TTL of long leases to the other members. */
     readonly checkpoints?: boolean;
+    /** Whether the steady writer runs beside the lock's clients. */
+    readonly writer?: boolean;
     /** The older name of `release`. */
     readonly compat?: Compat;
   }
@@ -46,6 +50,7 @@ export const ABOUT_ETCD = {
   releases: RELEASES,
   compatReleases: COMPAT_RELEASES,
   raft: { unchecked: [] },
+  hasWriter: true,
   switches: ["checkpoints"],
   picture: { part: "etcd", suitsAnyLock: true },
 } as const satisfies SystemInfo;

@@ -3,6 +3,7 @@
  * these steps, so changing them changes the hash of recorded runs.
  */
 import { MS } from "../../base/units.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { ServiceConfig, ServiceStep } from "./core/client/service.ts";
 
 const TTL = 10;
@@ -35,3 +36,6 @@ export const SERVICES: Readonly<Record<string, Omit<ServiceConfig, "client">>> =
 
 /** This service renews its lease and watches nothing, so its crash shows only what a lease is for. */
 export const SERVICE_TO_CRASH = "api-2";
+
+/** The process id of the steady writer. */
+export const STEADY_WRITER = "writer" as ProcessId;

@@ -37,7 +37,7 @@ export const NO_REQUESTS: RequestsState = { requests: [], followed: [], inFlight
 
 type Sent = SimulatorEvent & { readonly type: "sent" };
 
-function targetOf(method: string, body: object): RequestView["target"] {
+export function targetOf(method: string, body: object): RequestView["target"] {
   if (method === "KV/Txn") return targetIn(body);
   const {
     key = "",
