@@ -4,6 +4,7 @@ import { openingOf, type PictureProps } from "./controls.ts";
 import { keyFace } from "../faces/key.ts";
 import type { StoreFace } from "../faces/store.ts";
 import { KeyCard } from "./key-card.tsx";
+import { asDeleted } from "../scene/key-content.ts";
 import { PICTURE_MESSAGES } from "../scene/messages.ts";
 import { useLeaving } from "./motion.ts";
 import { Marks } from "./paint.tsx";
@@ -48,7 +49,7 @@ export function Store({ face, ...props }: PictureProps & { readonly face: StoreF
         {deleted.map((one) => (
           <KeyCard
             key={one.id}
-            face={keyFace(scene, { ...one.key, is: "deleted", holds: false }, one.box)}
+            face={keyFace(scene, asDeleted(one.key, lang), one.box)}
             lang={lang}
             onLeft={() => forget(one)}
           />
