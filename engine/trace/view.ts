@@ -232,7 +232,24 @@ export interface SlowView {
   readonly disks: readonly { readonly id: ProcessId; readonly takes: Micros }[];
   readonly links: readonly (LinkEnds & { readonly takes: Micros })[];
   /** The running fsyncs that take longer than a heartbeat interval. Those that a member has queued count as one. */
-  readonly syncs: readonly { readonly id: ProcessId; readonly from: Micros; readonly to: Micros }[];
+  readonly syncs: readonly RunningSync[];
+}
+
+export interface RunningSync {
+  readonly id: ProcessId;
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The member's Raft loop waits for it, and so sends nothing and counts no ticks. */
+  readonly isSilent: boolean;
+}
+
+/** The voters that answer, while some do not. `engine/run/fold/turnout.ts` has the rule. */
+export interface Turnout {
+  readonly answering: readonly ProcessId[];
+  readonly voters: number;
+  readonly needs: number;
+  /** Further voters answer, but only after an election timeout. */
+  readonly hasLate: boolean;
 }
 
 /** A member's place in the newest configuration that any member has applied. */
@@ -259,6 +276,8 @@ export interface SimulationView extends PartsShown {
   readonly slow: SlowView;
   /** Empty where the servers hold no elections. A machine that was never added has no place. */
   readonly membership: readonly MemberPlace[];
+  /** Null while every voter answers. */
+  readonly turnout: Turnout | null;
   readonly cost: CostView;
   readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
@@ -320,6 +339,7 @@ export interface Delta {
   readonly links?: LinksView;
   readonly slow?: SlowView;
   readonly membership?: readonly MemberPlace[];
+  readonly turnout?: Turnout | null;
   readonly cost?: PartChange<CostView>;
   readonly recovery?: RecoveryView;
   readonly settings?: RaftSettings;

@@ -116,8 +116,8 @@ describe("golden images", () => {
   });
 
   it.each([
-    ["run; at 0.9; cut-one-way n1 n3; at 0.95", 'data-glyph="arrow"', 'data-glyph="gap"'],
-    ["run; at 0.9; cut n1 n3; at 0.95", 'data-glyph="gap"', 'data-glyph="arrow"'],
+    ["run; at 0.9; cut-one-way n1 n3; at 0.95", "n3 can’t hear n1", 'data-glyph="gap"'],
+    ["run; at 0.9; cut n1 n3; at 0.95", 'data-glyph="gap"', "can’t hear"],
     ["run; at 0.9; slow-disk n2", 'data-glyph="disk"', "data-bracket"],
     [STATES.believers, "data-bracket", 'data-glyph="disk"'],
   ])("%s has %s", async (script, present, absent) => {

@@ -1,6 +1,7 @@
 /** What the picture has to say at one moment, with several wordings for each text. `scene.ts` turns it into faces. */
 import { type LabView, type Micros, type ProcessId, SECOND } from "../../../engine/index.ts";
 import type { PartLabels } from "../../../engine/api/replay.ts";
+import { formatRoughSpan } from "../../i18n/span.ts";
 import { laneIds } from "../../shared/view/facts.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import { hasLock } from "../stage/lock/card-model.ts";
@@ -18,6 +19,7 @@ import {
 } from "./model/content.ts";
 import { clientsHead, type ClientsHead } from "./faces/clients-head.ts";
 import type { Box, HopRoute } from "./marks/geometry.ts";
+import { FAULT_WORDS } from "./scene/fault-messages.ts";
 import type { Counts } from "./scene/layout.ts";
 import { type LinkContent, linkContents, wireContents } from "./scene/link-content.ts";
 import type { Mark } from "./marks/marks.ts";
@@ -141,7 +143,7 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
   const { lanes } = moment.model;
   const { chain, hops, pointed = null, isRaftCovered = false, hasControls = false } = options;
   const first = firstOf(lanes, layout.log.columns, options);
-  const members = lanes.members(chain);
+  const members = lanes.members(chain).map((member) => withSync(member, moment));
   return {
     ...moment,
     additions: options.additions,
@@ -165,6 +167,15 @@ export function raftContent(moment: Moment, options: SceneOptions): SceneContent
     cover: null,
     head: null,
   };
+}
+
+function withSync(member: MemberContent, { view, language }: Moment): MemberContent {
+  const sync = view.slow.syncs.find(({ id }) => id === member.id);
+  if (sync === undefined) return member;
+  const { waitsForDisk, sendsNothing } = FAULT_WORDS[language.lang];
+  const remarks = [waitsForDisk(formatRoughSpan(language, sync.to - sync.from)), sync.isSilent && sendsNothing];
+  const label = [member.label, ...remarks.filter(Boolean)].join(", ");
+  return { ...member, sync, label, note: null, draining: sync.isSilent ? null : member.draining };
 }
 
 /** A window at the log's end makes room for an entry that is on its way there. */

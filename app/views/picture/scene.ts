@@ -2,6 +2,7 @@
 import type { LabView } from "../../../engine/index.ts";
 import { inkIn } from "./scene/clearing.ts";
 import { type ClientsFace, clientsFace } from "./faces/clients.ts";
+import { type FaultTag, faultTags } from "./faces/fault-tags.ts";
 import { laneMark } from "./faces/lane.ts";
 import { type BreakFace, breakFace, isCut, type LinkFace, linkFaces, signsFace } from "./faces/link.ts";
 import { type FootFace, footFace, type LogFace, logFace } from "./faces/log.ts";
@@ -24,6 +25,7 @@ export interface RaftFaces {
   readonly logs: readonly LogFace[];
   readonly foot: FootFace | null;
   readonly breaks: readonly BreakFace[];
+  readonly faults: readonly FaultTag[];
 }
 
 /** From the bottom to the top. */
@@ -53,6 +55,7 @@ export const HIDDEN: RaftFaces = {
   logs: [],
   foot: null,
   breaks: [],
+  faults: [],
 };
 
 /** @param hides the layers that a story leaves out */
@@ -77,10 +80,13 @@ export function withRaft(
   adapt = (raft: RaftFaces): RaftFaces => raft,
   trail = trailOf(content),
 ): Scene {
-  const raft = adapt(raftFaces(content, trail));
+  const placed = adapt(raftFaces(content, trail));
+  // The tags of faults take whatever room the rest has left.
+  const raft = { ...placed, faults: faultTags(content, placed, layers, solids) };
   if (trail === null && content.hops.length === 0)
     return { ...content, faces: { raft, ...layers, numbers: [] }, obstacles: [] };
-  const taken = [...solids, ...raft.members.map(({ disc }) => disc.box), ...inkIn([raft, layers])];
+  const boxes = [...raft.members.map(({ disc }) => disc), ...raft.faults].map(({ box }) => box);
+  const taken = [...solids, ...boxes, ...inkIn([raft, layers])];
   const numbers = trail === null ? [] : numberFaces(content, trail, taken);
   return { ...content, faces: { raft, ...layers, numbers }, obstacles: [...taken, ...numbers.map(({ box }) => box)] };
 }
@@ -98,5 +104,6 @@ function raftFaces(scene: SceneContent, trail: Trail | null): RaftFaces {
     logs: cover?.hidesLogs ? [] : logs.map((log, lane) => logFace(scene, log, lane)),
     foot: cover?.hidesLogs === false ? null : footFace(scene),
     breaks: [...links, ...wires].filter(isCut).map((link) => breakFace(scene, link)),
+    faults: [],
   };
 }

@@ -66,9 +66,19 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
   }
   if (verb === "cut" || verb === "mend") return [{ type: verb, links: linksOf(ids[0]!, ids.slice(1)) }];
   if (verb === "cut-one-way") return [{ type: "cut", links: [{ from: ids[0]!, to: ids[1]! }] }];
-  if (verb === "slow-disk")
-    return [{ type: "disk", process: ids[0]!, quality: { ...disk, fsyncMin: SECOND, fsyncMax: SECOND } }];
-  if (verb === "add-learner" || verb === "remove") {
+  if (verb === "lossy") {
+    const quality = { ...view.network, lossPerMillion: Number(names[2]) * 10_000 };
+    return [{ type: "link", link: { from: ids[0]!, to: ids[1]! }, quality }];
+  }
+  if (verb === "slow-network") {
+    const latency = Number(names[0]) * MS;
+    return [{ type: "network", quality: { ...view.network, latencyMin: latency, latencyMax: latency } }];
+  }
+  if (verb === "slow-disk") {
+    const time = Number(names[1] ?? 1) * SECOND;
+    return [{ type: "disk", process: ids[0]!, quality: { ...disk, fsyncMin: time, fsyncMax: time } }];
+  }
+  if (verb === "add-learner" || verb === "add-voter" || verb === "remove") {
     const change: Command = {
       type: "membership",
       member: view.status.leader!,
@@ -105,9 +115,13 @@ export class ScriptedRun {
     const lab = labWith(settings.split(" "));
     const isSandbox = settings.startsWith("run etcd");
     const etcd = specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7);
+    const members = Number(/members=(\d+)/.exec(settings)?.[1] ?? etcd.config.members);
     const writer = settings.includes("writer=on") && { etcd: { ...etcd.config.etcd, writer: true } };
     this.spec = isSandbox
-      ? { ...etcd, config: { ...etcd.config, ...writer, clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0) } }
+      ? {
+          ...etcd,
+          config: { ...etcd.config, ...writer, members, clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0) },
+        }
       : { seed: Number(/seed=(\d+)/.exec(settings)?.[1] ?? 1), config: labRunConfig(lab) };
     if (settings.startsWith("run raft")) this.spec = raftSpec(settings);
     this.origin = this.spec.config.lab?.warmUp ?? 0;

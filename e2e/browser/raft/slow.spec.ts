@@ -11,10 +11,12 @@ test("a leader with a slow disk loses leadership on the next write, and catches 
   await page.getByRole("menuitem", { name: "Slow down its disk" }).click();
   await expect(page.getByText("slow disk: 4 s")).toBeVisible();
   await write(page, "x");
-  await expect(member(page, id)).toHaveAccessibleName(/follower/);
+  await expect(member(page, id)).toHaveAccessibleName(/follower.*waits for an fsync of 4\ss/);
+  await expect(page.locator("[data-fault]")).toContainText("fsync");
   await expect(leader(page)).toHaveCount(1);
   await openPanel(page, "Network");
   await page.getByLabel("Fsync latency").selectOption({ label: "normal" });
+  await expect(page.locator("[data-fault]")).toBeHidden();
   await expect(page.getByText("slow disk: 4 s")).toBeHidden();
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("applied");
 });
@@ -23,9 +25,9 @@ test("a slow link is labelled on the stage", async ({ page }) => {
   await openCluster(page);
   await openPanel(page, "Network");
   await page.getByLabel("Link latency").selectOption({ label: "100 ms" });
-  await expect(page.getByText("slow: 100 ms")).toBeVisible();
+  await expect(page.getByText(/^n\d ↔ n\d: 100\sms$/)).toBeVisible();
   await page.getByLabel("Link latency").selectOption({ label: "normal" });
-  await expect(page.getByText("slow: 100 ms")).toBeHidden();
+  await expect(page.getByText(/^n\d ↔ n\d: 100\sms$/)).toBeHidden();
 });
 
 test("a write through the leader goes to the displayed leader, even when it is isolated", async ({ page }) => {

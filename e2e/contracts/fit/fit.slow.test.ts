@@ -36,6 +36,10 @@ const IMAGE = { width: 978, height: 376 };
 const MANY = new Set<StateName>([
   "five",
   "five-partition",
+  "five-slow",
+  "behind",
+  "replacing",
+  "learning",
   "nine",
   "stuck",
   "redis-split",
@@ -95,6 +99,7 @@ const RAFT_STATES = {
   "raft-read": "run raft members=3; at 1; write x=1; at 1.2; read linearizable n1; until confirms",
   "raft-lost": "run raft; at 1; split n5 n1; write x=1; at 3",
   "raft-slow": "run raft; at 1; slow n1 n3 100; slow n5 n4 40; slow-disk n2; write order-17; at 1.2",
+  "raft-disk": "run raft; at 1; cut-one-way n1 n3; slow-disk n5; write x=1; at 1.1",
   "raft-figure-7": FIGURE_7.script,
   "raft-figure-7-votes": FIGURE_7.election,
   "raft-nine": "run raft members=9; at 1; split n5 n6 n2; pause n9; write x=1; at 1.06",

@@ -14,7 +14,7 @@ import type { Ruler } from "../../../app/views/picture/marks/text-fit.ts";
 import { registerLayout } from "../../../app/views/picture/layouts/ring/layout.ts";
 import { registerCounts, registerSceneOf } from "../../../app/views/picture/layouts/ring/scene.ts";
 import type { ReplayedScene } from "../../../app/views/picture/replayed-scene.ts";
-import { terminalLayout, terminalSceneOf } from "../../../app/views/picture/layouts/terminals/scene.ts";
+import { isAboutMembers, terminalLayout, terminalSceneOf } from "../../../app/views/picture/layouts/terminals/scene.ts";
 import { drawnSystemOf } from "../../../app/views/picture/by-system.ts";
 
 export interface Picture extends ReplayedScene {
@@ -51,11 +51,12 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls, la
   };
   const moment = { view, model, language, ruler };
   const isUnused = hasControls && view.etcd?.console?.lines.length === 0;
+  const isLow = hasControls && isAboutMembers(view);
   const sceneOfRun = () => {
     if (lab) return sceneOf({ ...moment, layout: layoutOf(room, countsOf(view, lab, model, chain)) }, lab, options);
     if (view.etcd)
       return terminalSceneOf(
-        { ...moment, layout: terminalLayout(room, view, undefined, isUnused) },
+        { ...moment, layout: terminalLayout(room, view, undefined, { hasFreeColumn: isUnused && !isLow, isLow }) },
         view.etcd,
         options,
       );

@@ -1,5 +1,6 @@
 /** Some locks have no picture. Under seeded random faults, their close-up and their timelines must be true. */
 import { beforeAll, expect, it } from "vitest";
+import { HIDDEN } from "../../../app/views/picture/scene.ts";
 import { loadLang } from "../../../app/i18n/language.ts";
 import { DECLARED, labRunConfig, withProgram } from "../../../engine/api/lock-labs.ts";
 import { rngFor } from "../../../engine/base/rng.ts";
@@ -41,9 +42,21 @@ class HostTruth extends Truth {
   }
 }
 
+const NO_FACES = { raft: HIDDEN, clients: null, store: null, numbers: [] };
+
 const CLOSE_UP: Contract<HostTruth, Told> = {
   Truth: HostTruth,
-  shownIn: (view) => ({ view, title: "", detail: "", steps: [], chain: null, members: [], logs: [], tokens: [] }),
+  shownIn: (view) => ({
+    view,
+    title: "",
+    detail: "",
+    steps: [],
+    chain: null,
+    members: [],
+    logs: [],
+    tokens: [],
+    faces: NO_FACES,
+  }),
   queueOf(truth) {
     const holder = truth.lock.holderAt(truth.at);
     return holder === null ? [] : [{ key: "", owner: clientName(holder) }];

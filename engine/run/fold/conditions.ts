@@ -40,22 +40,25 @@ export class Conditions {
   view: ConditionsView;
   readonly #config: RunConfig;
   readonly #heartbeat: Micros;
+  readonly #logsAside: boolean;
   readonly #members: MemberViews;
   readonly #notes: Notes;
 
-  constructor(config: RunConfig, members: MemberViews, notes: Notes, view: ConditionsView) {
+  /** @param logsAside whether the members go on while they wait for their disks */
+  constructor(config: RunConfig, members: MemberViews, notes: Notes, view: ConditionsView, logsAside: boolean) {
     const { tick, heartbeatTicks } = timingOf(config);
     this.view = view;
     this.#config = config;
     this.#heartbeat = tick * heartbeatTicks;
+    this.#logsAside = logsAside;
     this.#members = members;
     this.#notes = notes;
   }
 
   /** Call before the event updates the member's view. */
   addOfMember(traced: TraceEvent, member: MemberView, event: AnyEvent): void {
-    if (event.type === "sync-began") this.#onSyncStart(traced, member.id, event.endsAt);
-    else if (this.view.slow.syncs.length > 0) this.#endSync(traced, member.id);
+    if (event.type === "sync-began") this.#onSyncStart(traced, member, event.endsAt);
+    else if (this.view.slow.syncs.length > 0) this.#updateSync(traced, member);
     const recovery = recoveryAfter(this.view.recovery, member, event);
     if (recovery !== this.view.recovery) this.view = { ...this.view, recovery: recovery };
   }
@@ -101,19 +104,23 @@ export class Conditions {
   }
 
   /** Notes an fsync that takes longer than a heartbeat interval, because it explains a silent leader. */
-  #onSyncStart(traced: TraceEvent, id: ProcessId, to: Micros): void {
+  #onSyncStart(traced: TraceEvent, { id, conf }: MemberView, to: Micros): void {
     const takes = to - traced.at;
     if (takes <= this.#heartbeat) return;
     const { syncs } = this.view.slow;
     const from = syncs.find((sync) => sync.id === id)?.from ?? traced.at;
-    this.#setSlow({ syncs: [...syncs.filter((sync) => sync.id !== id), { id, from, to }] });
+    const isSilent = conf !== null && !this.#logsAside && !this.view.settings.broken.includes("answer-before-fsync");
+    this.#setSlow({ syncs: [...syncs.filter((sync) => sync.id !== id), { id, from, to, isSilent }] });
     this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
   }
 
-  #endSync({ at, event: { type } }: TraceEvent, id: ProcessId): void {
+  #updateSync({ at, event: { type } }: TraceEvent, { id, fsyncs }: MemberView): void {
     const { syncs } = this.view.slow;
     const sync = syncs.find((one) => one.id === id);
     if (sync === undefined) return;
+    // A member does not wait for the fsync of its own snapshot, which it reports just after beginning it.
+    if (type === "snapshot-taken" && fsyncs === 1)
+      return this.#setSlow({ syncs: syncs.map((one) => (one === sync ? { ...sync, isSilent: false } : one)) });
     const hasEnded =
       type === "synced" ? at >= sync.to : type === "crashed" || type === "panicked" || type === "retired";
     if (hasEnded) this.#setSlow({ syncs: syncs.filter((one) => one !== sync) });

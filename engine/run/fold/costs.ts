@@ -180,19 +180,18 @@ export class Costs {
   }
 
   #leadership(view: ConditionsView): Leadership | null {
-    const { members, statuses, logs, parts } = this.#sources;
+    const { members, statuses, logs } = this.#sources;
     const all = members.all();
     const leader = all.find(({ id }) => id === statuses.view.leader);
     if (leader === undefined) return null;
     const { id, term, lastIndex, commit } = leader;
-    const isSyncingLong = view.slow.syncs.some(
-      (sync) => sync.id === id && sync.to - sync.from > this.#times.electionTimeout,
+    const waitsLong = view.slow.syncs.some(
+      (sync) => sync.id === id && sync.isSilent && sync.to - sync.from > this.#times.electionTimeout,
     );
-    const waitsForSyncs = parts.logsAside !== true && !view.settings.broken.includes("answer-before-fsync");
     return {
       id,
       term,
-      isBlocked: id === this.#handingOver || (isSyncingLong && waitsForSyncs),
+      isBlocked: id === this.#handingOver || waitsLong,
       roundTrip: quorumRoundTrip(leader, all, view),
       uncommitted: lastIndex > commit && logs.cellAt(id, lastIndex)?.term === term ? lastIndex : null,
     };

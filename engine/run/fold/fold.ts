@@ -6,6 +6,7 @@
  *
  * It is here and not in `trace/` because it needs the event types of Raft, the clients and every system.
  */
+import { share } from "../../base/share.ts";
 import { Tail } from "../../base/tail.ts";
 import type { Micros } from "../../base/units.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
@@ -44,6 +45,7 @@ import { fromEach, type Parts } from "./parts.ts";
 import { SceneDetector, type SceneDetectorState } from "./scene-detector.ts";
 import { Spans, type SpansState } from "./spans.ts";
 import { Statuses } from "./statuses.ts";
+import { turnoutOf } from "./turnout.ts";
 
 /** Counts of message events and role changes, used to step to the next one. */
 export interface Counts {
@@ -92,7 +94,7 @@ export class Fold {
   #violation: ViolationView | null;
   #membership: MembershipState;
   /** The values in the last delta. Changes are detected by identity. */
-  #published: Partial<Delta>;
+  #published: Partial<Delta> = {};
   readonly #conditions: Conditions;
   readonly #notes: Notes;
   readonly #sceneDetector: SceneDetector;
@@ -134,7 +136,7 @@ export class Fold {
     this.#clients = new Clients(this.#notes, state.clients, isComplete);
     const seenBy = { logs: this.#logs, clients: this.#clients, notes: this.#notes };
     this.#members = new MemberViews(seenBy, state.members, state.counts.roles);
-    this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions);
+    this.#conditions = new Conditions(config, this.#members, this.#notes, state.conditions, parts.logsAside === true);
     const sources = {
       conditions: this.#conditions,
       members: this.#members,
@@ -298,7 +300,9 @@ export class Fold {
   /** The values that a delta replaces as a whole. */
   #wholeValues(): Partial<Delta> {
     const membership = this.#membership.places;
-    return { ...this.#conditions.view, membership, violation: this.#violation, status: this.#statuses.view };
+    const [conditions, status] = [this.#conditions.view, this.#statuses.view];
+    const turnout = share(this.#published.turnout, turnoutOf(this.#members.all(), status.leader, conditions)) ?? null;
+    return { ...conditions, membership, turnout, violation: this.#violation, status };
   }
 
   /** The complete view, for a receiver with no prior state. */

@@ -143,7 +143,12 @@ export class Stalls {
   }
 
   #close(to: Micros): void {
-    if (this.#last?.to === null) this.#put({ ...this.#last, to });
+    const last = this.#last;
+    if (last?.to !== null) return;
+    if (to > last.from) return this.#put({ ...last, to });
+    // It began and ended within one instant.
+    this.kept.remove(last.id);
+    this.#last = this.kept.all().at(-1);
   }
 
   #put(stall: Stall): void {

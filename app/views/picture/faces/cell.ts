@@ -2,7 +2,7 @@
 import { currentStep } from "../model/chain.ts";
 import type { CellContent } from "../model/content.ts";
 import type { Box } from "../marks/geometry.ts";
-import { CARD_EDGE, type Edge, type Figure, type Mark, type Paint, plate } from "../marks/marks.ts";
+import { CARD_EDGE, type Edge, type Figure, type Hatching, type Mark, type Paint, plate } from "../marks/marks.ts";
 import { PICTURE_MESSAGES } from "../scene/messages.ts";
 import { badge, coin, column, LEADING, type Piece, place, placeIn, row, sign, words } from "../marks/pieces.ts";
 import { boxAt, laneAt, hasTermTags } from "../scene/routes.ts";
@@ -32,6 +32,8 @@ const LINE_GAP = 0.06;
 const TAB = { padding: 3, radius: 4, margins: 9 };
 /** A term's tag stands on the cell's upper edge. */
 const TAG = { x: 4.8, y: -2.4, padding: 4.8 };
+/** An entry that is not on disk. */
+export const IN_MEMORY: Hatching = { paint: "line", width: 3, pitch: 8 };
 const OUTCOME = { diameter: 14, glyph: 11.5, gap: 2 };
 
 export function cellFace(scene: SceneContent, lane: number, cell: CellContent, tones: Tones): CellFace {
@@ -41,13 +43,15 @@ export function cellFace(scene: SceneContent, lane: number, cell: CellContent, t
   const box = boxAt(laneAt(layout, lane).cells, index - first);
   const ink = cell.isDimmed ? "ink-3" : tones.ink("term-ink");
   const ring = ringOf(scene, lane, cell);
+  const isInMemory = cell.stage === "received";
   const hasTag = namesTerm && hasTermTags(layout);
   const tag = words(ruler, hasTag ? PICTURE_MESSAGES[language.lang].term(term) : "", SMALL, ink);
   const marks = [
     plate(box, {
       radius: layout.log.hasTwoLines ? RADIUS.twoLines : RADIUS.oneLine,
-      fill: cell.isDimmed ? "paper" : isSolid || cell.isTinted ? tones.fill("term-wash") : "raised",
-      edge: edgeOf(cell, ring) ?? (cell.isDimmed ? CARD_EDGE : undefined),
+      ...(isInMemory && { hatching: IN_MEMORY }),
+      fill: cell.isDimmed || isInMemory ? "paper" : isSolid || cell.isTinted ? tones.fill("term-wash") : "raised",
+      edge: edgeOf(cell, ring) ?? (cell.isDimmed ? CARD_EDGE : isInMemory ? { paint: ink, width: 2 } : undefined),
     }),
     ...place(hasTag && badge(tag, { padding: TAG.padding, fill: "raised" }), { x: box.x + TAG.x, y: box.y + TAG.y }),
     ...(layout.log.hasTwoLines ? twoLines : oneLine)({ scene, cell, box, ink, hasTab: namesTerm && !hasTag }),

@@ -19,6 +19,8 @@ const WASHES: Readonly<Record<MemberContent["look"], Paint | null>> = {
   neutral: QUIET,
   paused: QUIET,
   down: null,
+  removed: null,
+  unstarted: null,
 };
 
 const ALONE_EDGE: Edge = { paint: blend("danger", "45%", "paper"), width: 1.5 };
@@ -33,6 +35,7 @@ export function laneMark(scene: SceneContent, { look, isAlone }: MemberContent, 
   if (isAlone) return plate(box, { radius, edge: ALONE_EDGE, hatching: ALONE_HATCHING });
   const edges: Partial<Record<typeof look, Edge>> = {
     down: { paint: fill("line-strong"), width: 2, style: "dotted" },
+    unstarted: { paint: fill("line-strong"), width: 1.5, style: "dashed" },
     paused: { paint: fill("line-strong"), width: 1.5, style: "dashed" },
   };
   const wash = WASHES[look];

@@ -4,15 +4,19 @@ import { indexOfEntry } from "../model/hops.ts";
 import type { Count, LogContent, Tone } from "../model/content.ts";
 import type { Box } from "../marks/geometry.ts";
 import { type Face, type Figure, glyphAt, type Mark, type Paint, plate, squareAt } from "../marks/marks.ts";
+import { FAULT_WORDS } from "../scene/fault-messages.ts";
+import type { Layout } from "../scene/layout.ts";
 import { PICTURE_MESSAGES } from "../scene/messages.ts";
 import { badge, coin, column, figure, type Piece, place, placeIn, row, words } from "../marks/pieces.ts";
-import { boxAt, countOf, laneAt } from "../scene/routes.ts";
+import { boxAt, countOf, hasTermTags, laneAt } from "../scene/routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Type } from "../marks/text-fit.ts";
 import { type CellFace, cellFace } from "./cell.ts";
 import { HEADING_GAP, headingOf, REMARK } from "./heading.ts";
+import { missingMarks, stageMarks } from "./lag.ts";
 import { onLane } from "./lane.ts";
 import { DOWN, tonesOf } from "./tones.ts";
+import { turnoutPiece, turnoutWordings } from "./turnout.ts";
 
 /** Its own marks stand where it has no entries. */
 export interface LogFace extends Face {
@@ -23,6 +27,8 @@ export interface LogFace extends Face {
   readonly cells: readonly CellFace[];
   readonly commitBar: Figure | null;
   readonly count: Figure | null;
+  /** In a log that is behind, the tags that end each stretch of entries. */
+  readonly stages: Face;
   /** What Raft's own picture marks on the cells. */
   readonly pointers?: Face;
 }
@@ -30,6 +36,8 @@ export interface LogFace extends Face {
 export interface FootFace extends Face {
   /** The key to the commit bar. */
   readonly legend: Face;
+  /** The voters that answer, while some do not, and the count as a sentence. */
+  readonly turnout: (Figure & { readonly label: string }) | null;
   readonly indexes: readonly (Figure & { readonly index: number })[];
   /** The button that explains the marks. */
   readonly help: Figure | null;
@@ -45,12 +53,15 @@ const LARGE_COUNT = { width: 80, height: 56 };
 /** The room that the heading leaves for the button of the older entries. */
 const OLDER = { side: 24, glyph: 17.6 };
 
+/** From a disc's lower edge to the middle of a line of text that just clears a term on that edge. */
+const TERM_HANGS = 14;
+
 const COUNT_PAINTS: Readonly<Record<Tone, Paint | null>> = { neutral: null, asking: "asking", danger: "danger-ink" };
 
 export function logFace(scene: SceneContent, log: LogContent, lane: number): LogFace {
-  const { layout, members } = scene;
+  const { layout, members, language } = scene;
   const { id, cells, barAt, filled } = log;
-  const tones = members[lane]?.look === "down" ? DOWN : tonesOf(scene);
+  const tones = ["down", "removed", "unstarted"].includes(members[lane]?.look ?? "") ? DOWN : tonesOf(scene);
   const first = boxAt(laneAt(layout, lane).cells, 0);
   const gap = layout.log.pitch - first.width;
   const bar = {
@@ -60,27 +71,35 @@ export function logFace(scene: SceneContent, log: LogContent, lane: number): Log
     height: first.height + 2 * COMMIT_BAR.overhang,
   };
   const count = countIn(scene, lane);
+  // The last of several low lanes has the row of indexes right under its cells.
+  const isAboveIndexes = lane === members.length - 1 && !hasTermTags(layout);
+  const missing = hasAlarmIn(scene, log, lane) ? [] : missingMarks(scene, log, lane);
   return {
     id,
-    label: log.label,
+    label: log.missing ? `${log.label}, ${FAULT_WORDS[language.lang].notReceived(log.missing.count)[0]}` : log.label,
     part: ["log", id],
-    marks: remarkOf(scene, log, lane, first),
+    marks: [...(missing.length > 0 && filled === 0 ? [] : remarkOf(scene, log, lane, first)), ...missing],
     cells: cells.map((cell) => cellFace(scene, lane, cell, tones)),
     commitBar: barAt === null ? null : { box: bar, marks: [plate(bar, { fill: tones.fill("ink") })] },
     count: count && countFace(scene, count, countOf(layout, lane, filled)),
+    stages: { marks: stageMarks(scene, log, lane, isAboveIndexes ? "upper" : "lower") },
   };
 }
 
-function remarkOf(scene: SceneContent, { snapshot, note }: LogContent, lane: number, first: Box): readonly Mark[] {
-  const { ruler, language, members } = scene;
-  const { slotKind, log } = scene.layout;
-  const { pitch, columns, hasTwoLines } = log;
+/** In a narrow picture, the last member has no room beside it to say that it lacks a quorum, so its empty log says that. */
+function hasAlarmIn({ members, layout: { slotKind } }: SceneContent, { note }: LogContent, lane: number): boolean {
+  const isCramped = lane === members.length - 1 && (slotKind === "edge" || slotKind === "coin");
+  return isCramped && note.length > 0 && members[lane]?.isAlone === true;
+}
+
+function remarkOf(scene: SceneContent, log: LogContent, lane: number, first: Box): readonly Mark[] {
+  const { ruler, language } = scene;
+  const { snapshot, note } = log;
+  const { pitch, columns, hasTwoLines } = scene.layout.log;
   const messages = PICTURE_MESSAGES[language.lang];
   const ink = tonesOf(scene).ink("ink-2");
   const box = { ...first, width: first.width + ((snapshot || columns) - 1) * pitch };
-  // In a narrow picture, the last member has no room beside it to say that it lacks a quorum, so its empty log says that.
-  const isCramped = lane === members.length - 1 && (slotKind === "edge" || slotKind === "coin");
-  const hasAlarm = isCramped && note.length > 0 && members[lane]?.isAlone === true;
+  const hasAlarm = hasAlarmIn(scene, log, lane);
   const lines = hasTwoLines && !hasAlarm ? 2 : 1;
   const fitting = note.find((one) => ruler.wrap(one, SMALL, box.width).length <= lines) ?? note.at(-1) ?? "";
   if (snapshot === 0) {
@@ -144,24 +163,41 @@ export function footFace(scene: SceneContent): FootFace {
   const headWidth = Math.min(log.x - OLDER.side, isSide ? Infinity : boxAt(layout.keys, 0).width - 6);
   const title = ruler.fit(lanes.title, { size: 15, weight: 700 }, headWidth - OLDER.side - HEADING_GAP);
   const { marks, rest } = headingOf(scene, title, { ...heads.raft, width: headWidth }, ink);
-  const help = hasControls && !scene.isRaftCovered ? helpPiece(scene, rest.width) : null;
+  const hasHelp = hasControls && !scene.isRaftCovered;
+  const isBesideIndexes = isSide && y < indexRowOf(layout) + heads.raft.height;
+  // The count of voters matters more than a trail's clear way, and leaves room only for the two buttons.
+  const rowRoom = (isBesideIndexes ? log.x : legendX) - OLDER.side - rest.x;
+  const turnout = scene.isRaftCovered ? null : lanes.turnout;
+  const count = turnout && turnoutPiece(scene, turnout, rowRoom - (hasHelp ? OLDER.side + HEADING_GAP : 0));
+  const help = hasHelp ? helpPiece(scene, count ? rowRoom - count.width - HEADING_GAP : rest.width) : null;
   const aboutRoom = rest.width - 8 - (help ? help.width + HEADING_GAP : 0);
-  const about = words(ruler, ruler.fit(lanes.about, REMARK, aboutRoom), REMARK, "ink-3");
+  const about = words(ruler, count ? "" : ruler.fit(lanes.about, REMARK, aboutRoom), REMARK, "ink-3");
+  const taken = (count ?? about).width;
 
   const hasLogs = scene.cover === null;
   const hasOlder = hasLogs && hasControls && lanes.last > log.columns;
-  const helpX = rest.x + about.width + (about.width && HEADING_GAP);
+  const helpX = rest.x + taken + (taken && HEADING_GAP);
   const older = { x: Math.max(helpX + (help?.width ?? 0) + OLDER.side / 2, Math.min(log.x, legendX) - 10), y };
   return {
     marks: scene.isRaftCovered ? [] : [...marks, ...placeIn(about, rest, "start")],
     // On its way to a store below, a trail would cross the legend.
     legend: { marks: hasLogs && (isSide || scene.chain === null || later > 0) ? legend : [] },
+    turnout:
+      turnout && count
+        ? { ...figure(count, { x: rest.x, y: belowTerm(scene, y) }), label: turnoutWordings(scene, turnout)[0] ?? "" }
+        : null,
     indexes: hasLogs && isSide ? indexFaces(scene) : [],
     help: help && figure(help, { x: helpX, y }),
     older: hasOlder
       ? { box: squareAt(older, OLDER.side), marks: [glyphAt("left", older, OLDER.glyph, "ink-3")] }
       : null,
   };
+}
+
+/** The count of voters stands a little lower where the last member's term hangs from its disc into the row. */
+function belowTerm({ layout }: SceneContent, y: number): number {
+  const { disc } = laneAt(layout, layout.lanes.length - 1);
+  return layout.slotKind === "edge" && !layout.lines ? Math.max(y, disc.y + layout.radius + TERM_HANGS) : y;
 }
 
 /** Where its words have no room, the question mark stands alone. */
@@ -171,11 +207,13 @@ function helpPiece({ ruler, language }: SceneContent, room: number): Piece {
   return badge(row(4, mark, words(ruler, text, REMARK, "cause")), { height: OLDER.side, padding: 3, radius: 0 });
 }
 
+const indexRowOf = (layout: Layout): number => laneAt(layout, layout.lanes.length - 1).box.y + layout.laneHeight + 2;
+
 function indexFaces({ layout, ruler, first, logs, model }: SceneContent): FootFace["indexes"] {
   const { indexLabel } = model.lanes;
   if (indexLabel === undefined) return [];
-  const { heads, log, lanes, laneHeight } = layout;
-  const y = laneAt(layout, lanes.length - 1).box.y + laneHeight + 2;
+  const { heads, log } = layout;
+  const y = indexRowOf(layout);
   return Array.from({ length: Math.max(...logs.map(({ filled }) => filled)) }, (_, i) => {
     const index = first + i;
     const bold: Type = { ...SMALL, weight: 700 };

@@ -4,7 +4,7 @@ import { STORY_MESSAGES } from "../../stage/words/messages.ts";
 import type { MemberContent, Tone } from "../model/content.ts";
 import { clamp, type Point } from "../marks/geometry.ts";
 import type { GlyphName } from "../marks/glyphs.ts";
-import type { SlotKind } from "../scene/layout.ts";
+import type { Layout, SlotKind } from "../scene/layout.ts";
 import { blend, type Edge, type Face, type Figure, type Mark, type Paint, plate, squareAt } from "../marks/marks.ts";
 import { PICTURE_MESSAGES } from "../scene/messages.ts";
 import { badge, coin, column, figure, place, placeIn, row, sign, words } from "../marks/pieces.ts";
@@ -64,6 +64,8 @@ const TARGET = 24;
 /** What a term's handle and padding add to its words. */
 const HANDLE_ROOM = 28;
 const BADGE_SIDE = 20.8;
+/** The radius of a learner's corners, as a part of a disc's. */
+const LEARNER_CORNER = 0.3;
 
 /** `y` counts from the disc's centre, and `padding` is in ems. */
 const TERMS: Readonly<
@@ -124,6 +126,8 @@ function lookOf(look: Look, { ink, fill }: Tones, scale: number): DiscLook {
       edge: { width: 2, style: "dotted" },
       sign: "cross",
     },
+    removed: { fill: "sunk", name: "ink-3", hue: "ink-3", sign: "minus" },
+    unstarted: { fill: "paper", hue: "ink-3", edge: { width: 2, style: "dashed" }, sign: "plus" },
   };
   return { ...usual, ...looks[look] };
 }
@@ -136,7 +140,8 @@ function hasRoleOnDisc({ layout: { radius }, language, ruler }: SceneContent, ro
   return radius >= ROLE_FROM_RADIUS && widest <= ROLE_ROOM * radius;
 }
 
-function discFace(scene: SceneContent, { id, look, role, label, draining }: MemberContent, lane: number): DiscFace {
+function discFace(scene: SceneContent, member: MemberContent, lane: number): DiscFace {
+  const { id, look, role, label, draining, sync, isLearner } = member;
   const { layout, view, ruler, clock } = scene;
   const { radius, slotKind } = layout;
   const centre = laneAt(layout, lane).disc;
@@ -147,14 +152,22 @@ function discFace(scene: SceneContent, { id, look, role, label, draining }: Memb
 
   const level = draining === null ? 1 : clamp((draining.to - clock) / (draining.to - draining.from), 0, 1);
   const width = (RING_WIDTH * radius) / FULL_RADIUS;
-  const ring: Mark = { is: "ring", box, width, level, draining, paint: own.hue, track: "line" };
+  const ring: Mark = {
+    is: "ring",
+    box,
+    width,
+    level,
+    draining,
+    paint: sync?.isSilent ? "line-strong" : own.hue,
+    track: "line",
+  };
 
   const hasRole = hasRoleOnDisc(scene, role);
   const nameType: Type = { size: hasRole ? radius * 0.6 : clamp(radius * 0.7, 13, 22), weight: 700 };
   const roleType = ruler.shrink(role, { size: 14, weight: 500 }, ROLE_ROOM * radius);
   const names = column(
     0,
-    words(ruler, id, nameType, own.name, { leading: 1.05 }),
+    words(ruler, id, nameType, own.name, { leading: 1.05, isStruck: look === "removed" }),
     hasRole && words(ruler, role, roleType, own.role, { leading: 1.05 }),
   );
 
@@ -164,12 +177,17 @@ function discFace(scene: SceneContent, { id, look, role, label, draining }: Memb
   const emblem =
     glyph &&
     coin(sign(glyph, SIGN.glyph * scale, isCrown ? tones.ink("leading-ink") : "on-strong"), SIGN.diameter * scale, {
-      fill: isCrown ? "raised" : "danger",
+      fill: isCrown ? "raised" : glyph === "plus" || glyph === "minus" ? "ink-2" : "danger",
       shadow: "resting",
     });
 
   const marks = [
-    plate(box, { fill: own.fill, edge: own.edge && { ...own.edge, paint: own.hue }, shadow: "resting" }),
+    plate(box, {
+      fill: own.fill,
+      edge: own.edge && { ...own.edge, paint: own.hue },
+      ...(look !== "removed" && { shadow: "resting" }),
+      ...(isLearner && { radius: LEARNER_CORNER * radius }),
+    }),
     ...(look === "follower" || look === "pre-vote" ? [ring] : []),
     ...place(names, { ...centre, y: centre.y - (slotKind === "edge" ? LIFT_FOR_TERM : 0) }, "middle"),
     ...place(emblem, { x: box.x + corner.x * box.width, y: box.y + corner.y * box.height }, "middle"),
@@ -230,7 +248,7 @@ function termFace(scene: SceneContent, member: MemberContent, lane: number): Ter
   // The button is larger than its badge, so that a finger can hit it.
   const target = { ...piece, width: Math.max(TARGET, piece.width), height: Math.max(TARGET, height) };
   const { box } = figure(target, at, anchor);
-  const marks = placeIn((hasTerm || hasControls) && piece, box);
+  const marks = placeIn((hasTerm || (hasControls && member.look !== "unstarted")) && piece, box);
   const digits = { term, marks: marks.filter(({ is }) => is === "text") };
   return { box, term, label, marks: marks.filter(({ is }) => is !== "text"), digits };
 }
@@ -247,12 +265,18 @@ function ballotsOf({ layout }: SceneContent, { tally }: MemberContent, lane: num
   });
 }
 
+/** The start of a member's note, on its middle line. */
+export function noteStart(layout: Layout, lane: number): Point {
+  const { disc, slot } = laneAt(layout, lane);
+  const { x, y } = NOTES[layout.slotKind];
+  return { x: slot.x + x, y: disc.y + y };
+}
+
 function noteOf(scene: SceneContent, member: MemberContent, lane: number, hasRow: boolean): readonly Mark[] {
   const { layout, language, ruler } = scene;
   const { isAlone, note, role, look } = member;
-  const { disc, slot } = laneAt(layout, lane);
-  const { x, y, size } = NOTES[layout.slotKind];
-  const start = { x: slot.x + x, y: disc.y + y };
+  const { size } = NOTES[layout.slotKind];
+  const start = noteStart(layout, lane);
   const room = layout.log.x - start.x - 3;
   if (isAlone) {
     const text = ruler.fit([PICTURE_MESSAGES[language.lang].noQuorum, ""], { size: 13, weight: 650 }, room - 10);
@@ -265,8 +289,8 @@ function noteOf(scene: SceneContent, member: MemberContent, lane: number, hasRow
     return place(text !== "" && alarm, start);
   }
   // Without a row, the disc's colour, ring and sign show Raft's usual roles. They show none of another system's.
-  const isUsual = member.term !== null && !["paused", "learner", "down"].includes(look);
-  const showsRole = !hasRoleOnDisc(scene, role) && (hasRow || !isUsual);
+  const isUsual = member.term !== null && !["paused", "learner", "down", "removed"].includes(look);
+  const showsRole = member.sync === undefined && !hasRoleOnDisc(scene, role) && (hasRow || !isUsual);
   const choices = [
     ...(note?.wordings.map((text) => ({ text, tone: note.tone })) ?? []),
     ...(showsRole ? [{ text: role, tone: look === "down" ? "danger" : "neutral" } as const] : []),

@@ -86,6 +86,15 @@ export function upTo(path: Path, length: number): Path {
 
 export const along = (path: Path, length: number): Point => endOf(upTo(path, length));
 
+/** The path, moved to its own right by a distance. */
+export function beside(path: Path, apart: number): Path {
+  return path.map((point, i) => {
+    const [before, after] = [path[i - 1] ?? point, path[i + 1] ?? point];
+    const scale = apart / (distance(before, after) || 1);
+    return { x: point.x - (after.y - before.y) * scale, y: point.y + (after.x - before.x) * scale };
+  });
+}
+
 /** The path's direction at a length, in degrees. */
 export function headingAt(path: Path, length: number): number {
   const from = along(path, Math.max(0, length - 2));

@@ -28,6 +28,9 @@ export const GLYPHS = {
   scissors: { line: "M-3 3.5 5-8.5M3 3.5-5-8.5M-2 6a2.8 2.8 0 1 0 0 .1M7.6 6a2.8 2.8 0 1 0 0 .1" },
   eye: { line: "M-9.5 0Q0-11 9.5 0 0 11-9.5 0M2.4 0a2.4 2.4 0 1 0 0 .1" },
   search: { line: "M4-2a6 6 0 1 0 0 .1M2.4 2.4 8 8" },
+  snapshot: { line: "M-8.5-3 0-7.5 8.5-3 0 1.5ZM-8.5 3 0 7.5 8.5 3", width: 2 },
+  plus: { line: "M-6 0H6M0-6V6", width: 3.2 },
+  minus: { line: "M-6 0H6", width: 3.2 },
   disk: { line: "M-8-5H8V5H-8ZM3.5 0h.5" },
 } as const satisfies Record<string, GlyphShape>;
 

@@ -117,6 +117,8 @@ interface Level {
 
 export interface BarMark extends Level {
   readonly is: "bar";
+  /** It fills over that time instead, and `level` is the part that has passed. */
+  readonly isFilling?: boolean;
 }
 
 export interface RingMark extends Level {

@@ -1,5 +1,5 @@
 /** What a system gives the picture to say, with several wordings for each text. The faces decide how that looks. */
-import type { Ballot, Candidacy, ProcessId } from "../../../../engine/index.ts";
+import type { Ballot, Candidacy, ProcessId, RunningSync } from "../../../../engine/index.ts";
 import type { MemberLook } from "../../stage/cluster/model.ts";
 import type { KeyModel, LeaseModel } from "./key-model.ts";
 import type { GlyphName } from "../marks/glyphs.ts";
@@ -10,8 +10,10 @@ export type Tone = "neutral" | "asking" | "danger";
 
 export interface MemberContent {
   readonly id: ProcessId;
-  /** `plain` is a running server without an election timer. */
-  readonly look: MemberLook | "pre-vote" | "neutral";
+  /** `neutral` is a running server without an election timer. `unstarted` was added, and has never run since. */
+  readonly look: MemberLook | "pre-vote" | "neutral" | "removed" | "unstarted";
+  /** Its disc is square, whatever its look. */
+  readonly isLearner?: boolean;
   readonly role: string;
   /** Null where the picture shows no terms. */
   readonly term: number | null;
@@ -27,6 +29,8 @@ export interface MemberContent {
   /** Its election timer, from the first heartbeat that it has missed. Until then, its ring is full. */
   readonly draining: TimeSpan | null;
   readonly count: Count | null;
+  /** Its slow fsync, which takes the place of its note. */
+  readonly sync?: RunningSync;
 }
 
 /** At the end of a lane. */
@@ -55,6 +59,9 @@ export interface CellContent extends EntryWords {
   readonly isSolid: boolean;
   /** It has its term's colour even while it is dashed, as in the Raft paper. */
   readonly isTinted?: boolean;
+  /** In a log that is behind: how far the entry has come, and whether the next one has come less far. */
+  readonly stage?: "applied" | "stored" | "received" | undefined;
+  readonly endsStage?: boolean;
   /** The real system has no such entry. */
   readonly isDimmed?: boolean;
   /** A tick for a transaction that changed a key, and a cross for any entry that changed nothing. */
@@ -76,6 +83,8 @@ export interface LogContent {
   readonly filled: number;
   /** The number of columns before the commit bar. Null if it is out of sight, or the member is down. */
   readonly barAt: number | null;
+  /** In a log that is behind: how many of the leader's entries it has not received, and the last one's index. */
+  readonly missing?: { readonly count: number; readonly upTo: number } | undefined;
   /** Says where a log ends that has no visible entry. */
   readonly note: Wordings;
 }
@@ -131,11 +140,11 @@ export interface TokenWords {
   readonly text: string;
 }
 
-/** It leads from `from` to `to`: the way of a vote, of heartbeats, or the only way that is cut. */
+/** It leads from `from` to `to`: the way of a vote, of heartbeats, or the only way that is cut. `silent`: the leader waits for its disk. */
 export interface LinkState {
   readonly from: ProcessId;
   readonly to: ProcessId;
-  readonly look: "idle" | "wire" | "broken" | "leads" | "asks" | "votes" | "down" | "cut" | "one-way";
+  readonly look: "idle" | "wire" | "broken" | "leads" | "silent" | "asks" | "votes" | "down" | "cut" | "one-way";
   /** The vote on it has been counted. */
   readonly hasTick?: boolean;
   /** The trace is delivering heartbeats along it. */

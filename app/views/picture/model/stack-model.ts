@@ -2,7 +2,7 @@
  * The seam between the picture and a system. A system says what there is to show at one moment. The layout, the routes,
  * the faces and the motion are shared, and name no system.
  */
-import type { LabView, Leg, Micros, ProcessId } from "../../../../engine/index.ts";
+import type { LabView, Leg, Micros, ProcessId, Turnout } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { Followed } from "../../../shared/link/stack-focus.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -30,6 +30,8 @@ export interface StackOptions {
 export interface Lanes {
   readonly title: Wordings;
   readonly about: Wordings;
+  /** Takes the place of `about` while a voter is missing. */
+  readonly turnout?: Turnout | null;
   /** It explains the commit bar, or the dashed cells. */
   readonly legend: { readonly of: "bar" | "dashes"; readonly text: string };
   /** The index at which the visible cells end, unless the user moves them. */

@@ -46,7 +46,7 @@ export function Links({ scene, controls }: PictureProps) {
         onPointerLeave={() => usePointed.setState(null, true)}
         onPointerUp={act}
       >
-        {faces.raft.links.map(({ link, marks: [line] }) => (
+        {faces.raft.links.map(({ link, marks }) => (
           <g
             key={link.id}
             className={css["link"]}
@@ -54,7 +54,8 @@ export function Links({ scene, controls }: PictureProps) {
             data-look={link.look}
             data-pointed={flag(link.id === pointed)}
           >
-            <Stroke line={line} />
+            {marks[0] && <Stroke line={marks[0]} />}
+            {marks[1] && <Stroke line={marks[1]} />}
             {controls && <path d={pathData(link.path)} className={css["target"]} strokeWidth={TARGET_WIDTH} />}
           </g>
         ))}
@@ -62,7 +63,8 @@ export function Links({ scene, controls }: PictureProps) {
       <div className={css["signs"]}>
         <Marks of={faces.raft.signs.marks} />
       </div>
-      {isMoving && all.map((link) => link.hasHeartbeats && <Heartbeat key={link.id} link={link} scene={scene} />)}
+      {isMoving &&
+        all.map((link) => link.hasHeartbeats && !link.strands && <Heartbeat key={link.id} link={link} scene={scene} />)}
     </>
   );
 }
@@ -126,4 +128,16 @@ export function Breaks({ scene, controls }: PictureProps) {
       })}
     </div>
   );
+}
+
+/** The tags of slow disks and bad links. They lie over the messages of a paused run. */
+export function Faults({ scene }: PictureProps) {
+  return scene.faces.raft.faults.map(({ box, marks, label }) => (
+    <div key={label || `${box.x} ${box.y}`} className={css["fault"]} style={boxStyle(box)} data-fault="">
+      <span className="sr-only">{label}</span>
+      <span aria-hidden>
+        <Marks of={marks} within={box} />
+      </span>
+    </div>
+  ));
 }

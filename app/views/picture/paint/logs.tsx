@@ -46,7 +46,7 @@ interface LogProps extends PictureProps {
 
 function Log(props: LogProps) {
   const { model } = props.scene;
-  const { id, label, summary, marks, cells, commitBar, count, pointers } = props.log;
+  const { id, label, summary, marks, cells, commitBar, count, stages, pointers } = props.log;
   const [overwritten, forget] = useLeaving(cells, (cell) => {
     const now = model.lanes.logs(cell.index, 1).find((log) => log.id === id);
     return now?.snapshot === 0 && now.cells[0]?.id !== cell.id;
@@ -71,6 +71,11 @@ function Log(props: LogProps) {
         <p className={css["count"]} style={boxStyle(count.box)} data-count="">
           <Marks of={count.marks} within={count.box} />
         </p>
+      )}
+      {stages.marks.length > 0 && (
+        <div className={css["pointers"]} aria-hidden>
+          <Marks of={stages.marks} />
+        </div>
       )}
       {pointers && (
         <div className={css["pointers"]}>
@@ -122,7 +127,7 @@ function Cell({ scene, controls, log, cell, onLeft }: CellProps) {
 function Foot({
   scene,
   controls,
-  foot: { marks, help, older, indexes, legend },
+  foot: { marks, turnout, help, older, indexes, legend },
 }: PictureProps & { readonly foot: FootFace }) {
   const messages = PICTURE_MESSAGES[scene.language.lang];
   const opener = (what: "legend" | "log", face: Figure | null, label: string): ReactNode =>
@@ -142,6 +147,7 @@ function Foot({
   return (
     <div className={css["foot"]}>
       <Marks of={marks} />
+      {turnout && <span className="sr-only">{turnout.label}</span>}
       {opener("legend", help, messages.help)}
       {opener("log", older, messages.older)}
       <div aria-hidden>
@@ -150,6 +156,7 @@ function Foot({
             <Marks of={own} within={box} />
           </span>
         ))}
+        <Marks of={turnout?.marks ?? []} />
         <Marks of={legend.marks} />
       </div>
     </div>

@@ -32,15 +32,20 @@ const ROLL: Flourish = {
 };
 
 export function Members(props: PictureProps) {
-  return props.scene.faces.raft.members.map((member) => (
-    <div key={member.id} className={css["member"]} data-lane={member.id}>
-      <Disc {...props} member={member} />
-      <Term {...props} member={member} />
-      <div className={css["note"]} aria-hidden>
-        <Marks of={member.note.marks} />
+  const { scene } = props;
+  return scene.faces.raft.members.map((member) => {
+    // A member that has never started has no process to act on.
+    const own = member.disc.look === "unstarted" ? { scene } : props;
+    return (
+      <div key={member.id} className={css["member"]} data-lane={member.id}>
+        <Disc {...own} member={member} />
+        <Term {...own} member={member} />
+        <div className={css["note"]} aria-hidden>
+          <Marks of={member.note.marks} />
+        </div>
       </div>
-    </div>
-  ));
+    );
+  });
 }
 
 interface MemberProps extends PictureProps {

@@ -22,6 +22,7 @@ import { boxStyle, rem } from "./style.ts";
 
 const CORNER: Point = { x: 0, y: 0 };
 const BAR_DRAIN: readonly Keyframe[] = [{ transform: "translateX(0)" }, { transform: "translateX(-100%)" }];
+const BAR_FILL = BAR_DRAIN.toReversed();
 const RING_DRAIN: readonly Keyframe[] = [{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }];
 
 interface Props {
@@ -122,7 +123,7 @@ export function Stroke({ line }: { readonly line: LineMark }) {
 }
 
 function Bar({ mark, within }: { readonly mark: BarMark; readonly within: Point }) {
-  const fill = useClocked<HTMLElement>(mark.draining, BAR_DRAIN);
+  const fill = useClocked<HTMLElement>(mark.draining, mark.isFilling ? BAR_FILL : BAR_DRAIN);
   const transform = `translateX(${((mark.level - 1) * 100).toFixed(1)}%)`;
   return (
     <i className={css["bar"]} style={{ ...boxStyle(mark.box, within), background: cssOf(mark.track) }}>

@@ -2,7 +2,7 @@
 import { type ReactNode, use, useLayoutEffect, useRef } from "react";
 import { Cards } from "./cards.tsx";
 import type { PictureProps } from "./controls.ts";
-import { Breaks, Links } from "./links.tsx";
+import { Breaks, Faults, Links } from "./links.tsx";
 import { Logs } from "./logs.tsx";
 import { Members } from "./members.tsx";
 import { HasAppeared, MotionContext } from "./motion.ts";
@@ -59,6 +59,7 @@ function Parts({ clients, store, children, ...props }: PictureProps & PicturePar
         <Breaks {...props} />
       </section>
       {store ?? (faces.store && <Store {...props} face={faces.store} />)}
+      <Faults scene={scene} />
       <TrailNumbers scene={scene} />
       {children}
     </div>

@@ -93,7 +93,8 @@ function faultOf(view: Mirror, lanes: Lanes, { id, liveness }: LabClientView, la
   const hasWayIn = reached.length === view.members.size || reached.some((member) => lanes.canServe(member.id));
   const lost = lostMember(view, id);
   if (hasWayIn) return lost === undefined ? null : messages.disconnected(lost);
-  return reached.length === 0 ? messages.cutOff : messages.reachesOnly(reached.map((one) => one.id).join(", "));
+  const up = reached.flatMap((member) => (isDown(member.liveness) ? [] : member.id));
+  return up.length === 0 ? messages.cutOff : messages.reachesOnly(up.join(", "));
 }
 
 /** Answers a client that says that it has the lock. */

@@ -24,8 +24,8 @@ export interface Rows {
   readonly footer?: number;
   /** The height of what a lesson adds at the foot of each key. Its lanes give up that room. */
   readonly keyFooter?: number;
-  /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. */
-  readonly terminals?: "usual" | "tall";
+  /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. `low`: they give way to the lanes. */
+  readonly terminals?: "usual" | "tall" | "low";
 }
 
 /** The clients' heading. */
@@ -37,6 +37,8 @@ export const footOf = (isSide: boolean): number => (isSide ? 22 : 14);
 const CROWDED = { lane: 24, pitch: 25 };
 /** More than any window has. Terminals and the list can use any height. */
 const ENDLESS = 4_000;
+/** A terminal of this height has a command and one line of its output. */
+const LOW_PANELS = 118;
 
 const lanesAt = (pitch: number): Pick<Heights, "lane" | "pitch"> => ({
   pitch,
@@ -65,6 +67,11 @@ function stagesOf(rows: Rows): readonly [Heights, ...Heights[]] {
     : { ...cramped, ...((keyFooter || isStacked) && !isPhone && lanesAt(28)) };
   const usual = { ...snug, ...lanesAt(Math.max(54, snug.pitch)) };
   if (terminals === "tall") return [lowest, lowLanes, snug, { ...snug, top: ENDLESS }];
+  if (terminals === "low") {
+    const low = { ...snug, top: LOW_PANELS };
+    const roomy = { ...low, gutter: 48, ...lanesAt(108) };
+    return [lowest, { ...lowLanes, top: LOW_PANELS }, { ...low, ...lanesAt(54) }, roomy, { ...roomy, top: ENDLESS }];
+  }
   if (terminals) {
     const roomy = { top: 212, store: 102, gutter: 61, ...lanesAt(94.5) };
     return [lowest, lowLanes, snug, usual, roomy, { ...roomy, top: ENDLESS, store: ENDLESS }];

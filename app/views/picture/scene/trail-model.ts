@@ -47,6 +47,8 @@ const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
 export function trailOf(scene: SceneContent): Trail | null {
   const { chain, view } = scene;
   if (chain === null || changesLeader(chain.kind) || chain.kind === "catch-up") return null;
+  // While a leader waits for its disk, that is the cause, and the trail of the stuck request gives way to it.
+  if (scene.members.some(({ look, sync }) => sync?.isSilent && (look === "leader" || look === "isolated"))) return null;
   const current = currentStep(chain) ?? chain.steps.at(-1);
   const lines: TrailLine[] = [];
   const numbers: TrailNumber[] = [];

@@ -164,6 +164,8 @@ export function roles({
   return members.flatMap(({ id, term, look, note }): Claim[] => {
     const member = truth.member(id);
     const vote = /voted for (n\d)/.exec(note?.wordings[0] ?? "")?.[1];
+    // `marks.ts` checks these two.
+    if (look === "removed" || look === "unstarted") return [];
     if (member === undefined) return [[`${id} looks ${look}`, look === "down"]];
     const leads = look === "paused" || ["leader", "isolated"].includes(look) === (member.role === "leader");
     return [[`${id} looks ${look}`, leads && member.term === term && (vote === undefined || member.vote === vote)]];

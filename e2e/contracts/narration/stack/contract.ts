@@ -9,7 +9,10 @@ import type { Shown } from "./shown.ts";
 import type { Truth } from "./truth.ts";
 
 /** The parts that every picture has. */
-export type Told = Pick<Shown, "view" | "title" | "detail" | "steps" | "chain" | "members" | "logs" | "tokens">;
+export type Told = Pick<
+  Shown,
+  "view" | "title" | "detail" | "steps" | "chain" | "members" | "logs" | "tokens" | "faces"
+>;
 
 export interface Contract<Known extends Truth = Truth, Picture extends Told = Shown> {
   readonly Truth: new (run: Run) => Known;

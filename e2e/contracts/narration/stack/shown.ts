@@ -10,7 +10,8 @@ import { pictureOf } from "../../fit/pictures.ts";
 
 export const ROOM = { width: 1_360, height: 558 };
 
-export interface Shown extends Pick<Scene, "view" | "model" | "members" | "logs" | "cards" | "keys" | "hops"> {
+export interface Shown
+  extends Pick<Scene, "view" | "model" | "members" | "logs" | "cards" | "keys" | "hops" | "faces"> {
   readonly title: string;
   readonly detail: string;
   /** Whether the detail can be seen beside the steps. */

@@ -12,6 +12,7 @@ import { type Claim, wellFormed } from "./agreement.ts";
 import { clientClaims, resourceClaims, serverClaims } from "./close-up.ts";
 import type { Contract, Told } from "./contract.ts";
 import { pick, repairsOf } from "./faults.ts";
+import { markClaims } from "./marks.ts";
 import type { Shown } from "./shown.ts";
 import { barClaims, laneClaims } from "./timeline.ts";
 import type { Truth } from "./truth.ts";
@@ -86,7 +87,12 @@ export class Watched<Known extends Truth = Truth, Picture extends Told = Shown> 
     const { shown, truth } = moment;
     // An incident's rows take the place of the steps, and belong to no chain.
     const ofSteps = shown.chain === null ? [] : steps(shown, truth);
-    const ofPicture = [...wellFormed(shown), ...ofSteps, ...checks.flatMap((check) => check(moment))];
+    const ofPicture = [
+      ...wellFormed(shown),
+      ...markClaims(shown, truth),
+      ...ofSteps,
+      ...checks.flatMap((check) => check(moment)),
+    ];
     for (const claim of [...ofPicture, ...AROUND_PICTURE.flatMap((check) => check(this.view, moment))])
       this.#note(claim, shown);
   }

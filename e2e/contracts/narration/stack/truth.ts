@@ -6,6 +6,8 @@ import { envelopeOf, requestKey } from "../../../../engine/replica/envelope.ts";
 import type { EntryShown } from "../../../../engine/replica/events.ts";
 import type { Run } from "../../../../engine/run/run.ts";
 import type { TraceEvent } from "../../../../engine/bus/events.ts";
+import type { LinkCondition } from "../../../../engine/bus/network.ts";
+import type { Simulator } from "../../../../engine/bus/simulator.ts";
 import type { InternalRaftRequest, TxnRequest } from "../../../../engine/systems/etcd/core/api/messages.ts";
 import type { ClientFrame } from "../../../../engine/systems/etcd/core/api/methods.ts";
 import { callId } from "../../../../engine/systems/etcd/core/member/core.ts";
@@ -21,6 +23,7 @@ interface SharedList<Item> {
 }
 
 interface Memory {
+  readonly awaited?: number;
   readonly peer: {
     readonly conf: ConfState;
     readonly role: string;
@@ -46,6 +49,8 @@ interface Memory {
 export interface TrueMember extends Pick<Memory["peer"], "conf" | "role" | "term" | "vote" | "votes" | "progress"> {
   readonly id: ProcessId;
   readonly isPaused: boolean;
+  /** Its Raft loop is blocked by an fsync. */
+  readonly waitsForDisk: boolean;
   readonly commit: number;
   readonly applied: number;
   readonly durable: number;
@@ -90,6 +95,9 @@ export class Truth extends RaftRecord {
   at = 0;
   /** A crashed member has no memory, and is left out. */
   members: readonly TrueMember[] = [];
+  /** The simulator's links, and when each process's last fsync ends. */
+  links: readonly LinkCondition[] = [];
+  syncEnds: ReadonlyMap<string, number> = new Map();
   /** A member forgets which entry made a revision and which client asked, so these are noted as it reports them. */
   readonly applied = new Map<string, Applied>();
   /** By etcd's lease id, or by the identity in a Kubernetes Lease. */
@@ -302,9 +310,15 @@ export class Truth extends RaftRecord {
     });
   }
 
+  protected readSimulator(sim: Simulator): void {
+    this.at = sim.now;
+    this.links = [...this.run.links()];
+    this.syncEnds = new Map(sim.state().processes.map(({ id, syncEndsAt }) => [id, syncEndsAt]));
+  }
+
   async read(): Promise<void> {
     const { sim, inline } = await this.run.lookahead();
-    this.at = sim.now;
+    this.readSimulator(sim);
     this.members = sim.living().flatMap(({ id }): TrueMember[] => {
       if (!/^n\d$/.test(id)) return [];
       const saved = inline.get(id).checkpoint() as Memory & { member?: Memory };
@@ -315,6 +329,7 @@ export class Truth extends RaftRecord {
         {
           ...peer,
           id,
+          waitsForDisk: Boolean((saved.member ?? saved).awaited),
           isPaused: sim.stateOf(id) === "paused",
           commit: peer.log.commit,
           applied: peer.log.applied,

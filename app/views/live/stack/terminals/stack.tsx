@@ -13,7 +13,7 @@ import type { Scene } from "../../../picture/scene.ts";
 import type { SceneOptions } from "../../../picture/scene-content.ts";
 import { Sheet } from "../../../picture/paint/sheet.tsx";
 import { useRuler } from "../../../picture/paint/use-ruler.ts";
-import { terminalLayout, terminalSceneOf } from "../../../picture/layouts/terminals/scene.ts";
+import { isAboutMembers, terminalLayout, terminalSceneOf } from "../../../picture/layouts/terminals/scene.ts";
 import { Terminals } from "../../../picture/layouts/terminals/terminals.tsx";
 import { type EtcdLayers, LIVE_ETCD } from "../etcd/system.ts";
 import { Column, MovingPicture } from "../frame/column.tsx";
@@ -25,6 +25,7 @@ import { TYPING_MESSAGES } from "./messages.ts";
 import type { Typing } from "./offers.ts";
 import { LiveStore } from "./store.tsx";
 import css from "./terminals.module.css";
+import { useHeldUnderPointer } from "./use-held.ts";
 import { useTerminalControls } from "./use-terminals.tsx";
 
 export default function TerminalStack({ typing, ...props }: FrameProps & { readonly typing: Typing }) {
@@ -38,7 +39,8 @@ export default function TerminalStack({ typing, ...props }: FrameProps & { reado
   const hasActed = useRunState(({ isEdited, story }) => isEdited === true || story !== undefined);
   const isGateway = etcd.programs !== undefined;
   const isUnused = etcd.console !== null && terminalsOf(etcd).every(({ lines }) => lines.length === 0);
-  const hasHints = typing === "invited" && isUnused && !isGateway;
+  const isLow = useHeldUnderPointer(!isGateway && isAboutMembers(view));
+  const hasHints = typing === "invited" && isUnused && !isGateway && !isLow;
   const usual = storeHeadline(view, language, cause);
   const headline = (): Headline => {
     const { invitation, about } = TYPING_MESSAGES[language.lang];
@@ -49,7 +51,7 @@ export default function TerminalStack({ typing, ...props }: FrameProps & { reado
   };
   return (
     <Column {...props} layers={layers} chain={cause.chain} incident={null} headline={headline()}>
-      {(room) => <TerminalPicture {...{ layers, cause, room, typing, hasHints }} />}
+      {(room) => <TerminalPicture {...{ layers, cause, room, typing, hasHints, isLow }} />}
     </Column>
   );
 }
@@ -60,18 +62,21 @@ interface PictureProps {
   readonly room: Room;
   readonly typing: Typing;
   readonly hasHints: boolean;
+  /** The panels give way to the members. */
+  readonly isLow: boolean;
 }
 
-function TerminalPicture({ layers, cause, room, typing, hasHints }: PictureProps) {
+function TerminalPicture({ layers, cause, room, typing, hasHints, isLow }: PictureProps) {
   const language = useLanguage();
   const ruler = useRuler();
   const { view, etcd, model } = layers;
   const typed = useTerminalControls(layers, typing, hasHints);
   const latest = terminalsOf(etcd).find(({ id }) => id === typed.options.recent[0]);
-  const layout = terminalLayout(room, view, latest, hasHints);
+  const layout = terminalLayout(room, view, latest, { hasFreeColumn: hasHints, isLow });
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
   const expectsEntry = hasHints && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
-  const options = { ...cause, ...typed.options, first, pointed, expectsEntry, hasControls: true };
+  const wantsVacancy = typed.options.wantsVacancy && !isLow;
+  const options = { ...cause, ...typed.options, wantsVacancy, first, pointed, expectsEntry, hasControls: true };
   const scene = terminalSceneOf({ view, model, layout, language, ruler }, etcd, options);
   return (
     <MovingPicture

@@ -1,5 +1,5 @@
 /** The scenes of a run with lock clients. Each is folded, unfolded, or only its lanes, by its subject and its room. */
-import { type LabView, linkKey, present } from "../../../../../engine/index.ts";
+import { type LabView, linkFaultOf, networkFaultOf, present } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { laneIds, runsRaft } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -40,7 +40,8 @@ export function isTroubled(view: Mirror): boolean {
   return (
     (runsRaft(view) && view.status.leader === null) ||
     ids.some((id) => (view.members.get(id)?.liveness ?? "running") !== "running") ||
-    ids.some((from) => ids.some((to) => view.cuts.has(linkKey({ from, to })))) ||
+    ids.some((from) => ids.some((to) => linkFaultOf(view, { from, to }) !== null)) ||
+    networkFaultOf(view) !== null ||
     view.slow.disks.some(({ id }) => ids.includes(id))
   );
 }

@@ -35,7 +35,8 @@ export function foldedScene({ lesson, details, ...moment }: FoldedMoment, lab: L
   // The steps of a write stand on the one entry that is shown, also once a later entry has followed it.
   const { kind, entry } = options.chain ?? {};
   const first = (kind === "write" || kind === "expiry" ? entry?.index : undefined) ?? Math.max(1, model.lanes.last);
-  const isTelling = ({ look }: LinkContent): boolean => look !== "idle" && look !== "down";
+  const isTelling = ({ look, strands }: LinkContent): boolean =>
+    strands !== undefined || (look !== "idle" && look !== "down");
   const scene: SceneContent = {
     ...usual,
     layout: { ...layout, keys: places.boxes },

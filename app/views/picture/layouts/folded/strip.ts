@@ -42,7 +42,7 @@ export function stripFaces(scene: SceneContent, raft: RaftFaces, tray: Box): Raf
       const x = Math.min(next, shown ? log.x : layout.width - 6);
       return memberFace({ ...scene, layout: { ...layout, log: { ...log, x } } }, member, lane);
     }),
-    logs: shown ? [{ ...shown, marks: [], commitBar: null, count: null }] : [],
+    logs: shown ? [{ ...shown, marks: [], commitBar: null, count: null, stages: { marks: [] } }] : [],
     foot: null,
   };
 }

@@ -1,3 +1,4 @@
+import { laneIds } from "../../../../shared/view/facts.ts";
 import { present, terminalsOf } from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { etcdStack } from "../../systems/etcd/stack.ts";
@@ -25,7 +26,7 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const [last] = byLastCommand(store);
   const { isChallenge } = lesson.staging;
   const hasTable = lesson.staging.detail === "revision-table" || lesson.staging.detail === "key-numbers";
-  const counts = { ...terminalCounts(view.memberIds.length), ...lessonFooters(lesson, room.width) };
+  const counts = { ...terminalCounts(laneIds(view).length), ...lessonFooters(lesson, room.width) };
   const parts = { view, model, language, ruler };
   const lowest = { ...room, height: moment.lowest ?? room.height };
   // Stacked above and below the lanes, a high table and its terminal would leave each other too little room.

@@ -22,7 +22,7 @@ import { replayedCause, type ReplayMoment, type SceneMaker } from "../../replaye
 import { callOf } from "../../systems/register/chains.ts";
 import { BOTH_INDEXES } from "./index-marks.ts";
 import { withoutCrossings } from "./ring-faces.ts";
-import { asRing, labelWidthOf, type RegisterScene, valueWidthOf, withCallers, withLabel } from "./scene.ts";
+import { asRing, asRowLog, labelWidthOf, type RegisterScene, valueWidthOf, withCallers, withLabel } from "./scene.ts";
 import { registerStack } from "../../systems/register/stack.ts";
 import { VALUE_SHOWN } from "../../systems/register/step-text.ts";
 import { LABEL } from "./row-faces.ts";
@@ -73,7 +73,8 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
   const hasLogs = !hides.includes("logs");
   const counts = lessonCounts(replay, staging, hasLogs, ruler);
   const layout = lessonLayout(room, counts, moment.lowest);
-  const parts = { view, model, layout, language, ruler };
+  // A lesson counts in its tally and its notes, and its ring takes the row in which the page counts the voters.
+  const parts = { view, model: { ...model, lanes: { ...model.lanes, turnout: null } }, layout, language, ruler };
   const labels = shownLabels(staging, ruler);
   const election = electionIn(view, since);
 
@@ -88,7 +89,7 @@ export const lessonScenes: SceneMaker<RegisterScene> = (moment, room, language, 
     members: whole.members.map((member) =>
       withLabel(inLesson(parts, moment, election, member), labelOf(labels, member.id), staging.labels?.[member.id]),
     ),
-    logs: hasLogs ? whole.logs.map((log) => withLessonCells(parts, log, staging)) : [],
+    logs: hasLogs ? whole.logs.map((log) => withLessonCells(parts, asRowLog(log), staging)) : [],
     links: shownLinks(whole).map((link) => (hasRealBeats ? { ...link, hasHeartbeats: false } : link)),
   };
 
@@ -177,7 +178,9 @@ function inLesson(
 
 /** The paper's cell has its entry's term. A value that a client has written stands above that, so a caption can name it. */
 function withLessonCells({ view, layout, language, ruler }: Moment, log: LogContent, { isPaper }: Staging): LogContent {
-  const cells = log.cells.map((cell): CellContent => {
+  const cells = log.cells.map((whole): CellContent => {
+    // A lesson marks the cells that its caption compares, and says in a column of its own what is applied.
+    const cell = { ...whole, endsStage: whole.stage === "received" && whole.endsStage === true };
     const entry = cellAt(view.logs.get(log.id), cell.index);
     if (!isPaper) {
       const [, role] = /^add (learner|voter) \w+$/.exec(entry?.kind === "config" ? entry.label : "") ?? [];

@@ -92,11 +92,12 @@ export function labelled(label: string, note: Wordings, tone: Tone): Wordings {
 
 function noteOf(
   { view, language: { lang } }: SceneContent,
-  { id, isAlone, note, look }: MemberContent,
+  { id, isAlone, note, look, sync }: MemberContent,
   label: string,
 ): NonNullable<MemberContent["note"]> {
   if (isAlone) return { wordings: labelled(label, [PICTURE_MESSAGES[lang].noQuorum], "danger"), tone: "danger" };
-  const value = look === "down" ? "" : shorten(view.members.get(id)?.value ?? "", VALUE_SHOWN);
+  const value =
+    look === "down" || look === "removed" || sync ? "" : shorten(view.members.get(id)?.value ?? "", VALUE_SHOWN);
   return note ?? { wordings: value === "" ? [] : [REGISTER_MESSAGES[lang].applied(value), value], tone: "neutral" };
 }
 

@@ -5,6 +5,7 @@ import { confPlaceOf, everLed, leaderId } from "../../../../shared/view/facts.ts
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { logRows } from "../../../stage/log/rows.ts";
 import { logSummary } from "../../../stage/log/summary.ts";
+import { stageMarks } from "../../faces/lag.ts";
 import type { LogFace } from "../../faces/log.ts";
 import type { Mark } from "../../marks/marks.ts";
 import { column, placeIn, row, words } from "../../marks/pieces.ts";
@@ -72,6 +73,8 @@ export function withRows(
       marks,
       label: [face.label, ...values.map(([name, index]) => `${name}Index ${index}`)].join(", "),
       summary: logSummary(view, face.id, language.lang),
+      // The signs of the indexes stand on the lower edge.
+      stages: { marks: stageMarks(scene, present(logs[lane], "a log"), lane, "upper") },
       pointers: { marks: indexSigns(scene, lane, values) },
     };
   });

@@ -19,7 +19,6 @@ import type { TallyFace } from "./tally.ts";
 import { REGISTER_MESSAGES } from "../../systems/register/messages.ts";
 import { labelled, sideMarks, withoutCrossings, withRingNotes } from "./ring-faces.ts";
 import { LABEL, type RowOptions, rowsHeadMarks, withRows } from "./row-faces.ts";
-import { slowLinksFace } from "./slow-links.ts";
 import { VALUE_SHOWN } from "../../systems/register/step-text.ts";
 
 /** A longer log has no room to spare for long values. */
@@ -72,7 +71,7 @@ export function registerSceneOf(
   const content = {
     ...whole,
     members: whole.members.map((member) => withLabel(member, labelOf(labels, member.id))),
-    logs: labels.length > 0 ? whole.logs.map((log) => asExercise(log, moment)) : whole.logs,
+    logs: whole.logs.map(asRowLog).map((log) => (labels.length > 0 ? asExercise(log, moment) : log)),
     links: withoutCrossings(whole, options.pointed),
   };
   const adapt = (raft: RaftFaces): RaftFaces => asRing(content, layout, raft, { labels, indexes: BOTH_INDEXES });
@@ -96,9 +95,7 @@ export function asRing(content: SceneContent, layout: RegisterLayout, raft: Raft
   const members = isRing ? withRingNotes(content, raft, layout.ringEnd, rows.labels) : raft.members;
   const logs = withRows(content, layout, raft.logs, rows);
   const heading = rowsHeadMarks(content, layout, rows.indexes);
-  const placed = { ...raft, lanes: { marks: lanes }, members, logs, origins: { marks: heading } };
-  // The labels of slow links take whatever room the rest has left.
-  return { ...placed, signs: { marks: [...slowLinksFace(content, placed).marks, ...raft.signs.marks] } };
+  return { ...raft, lanes: { marks: lanes }, members, logs, origins: { marks: heading } };
 }
 
 /** @param whole the label before it was cut short, for the accessible name */
@@ -107,6 +104,9 @@ export function withLabel(member: MemberContent, label: string, whole = label): 
   const { wordings = [], tone = "neutral" } = member.note ?? {};
   return { ...member, label: `${member.label}, ${whole}`, note: { wordings: labelled(label, wordings, tone), tone } };
 }
+
+/** A row's remark says what its log lacks, and why. */
+export const asRowLog = (log: LogContent): LogContent => ({ ...log, missing: undefined });
 
 /** A given entry has no value but its term, so that stands in the value's place. A small cell has only the number. */
 function asExercise(log: LogContent, { view, layout, language: { lang } }: Moment): LogContent {

@@ -4,11 +4,14 @@ import {
   nameOf,
   type EtcdView,
   isTerminal,
+  linkFaultOf,
+  networkFaultOf,
   type ProcessId,
   terminalsOf,
 } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
+import { laneIds } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { isTableLine } from "../../../stage/console/model.ts";
 import { faultOf, isSimulatedClient } from "../../../stage/store/clients.ts";
@@ -76,20 +79,41 @@ export const terminalCounts = (members: number): Counts => ({
   terminals: "usual",
 });
 
-/** The terminals grow while the latest one has a pasted block or a table that does not fit. */
+/** With more keys than this, the list needs its room. */
+const FEW_KEYS = 4;
+
+/** Whether the members are the subject: they or their links have a fault, and the store has little to show. */
+export function isAboutMembers(view: Mirror): boolean {
+  const { turnout, slow, memberIds, etcd } = view;
+  const hasBadLink = memberIds.some((from) => memberIds.some((to) => linkFaultOf(view, { from, to }) !== null));
+  const hasFault = turnout !== null || slow.disks.length > 0 || hasBadLink || networkFaultOf(view) !== null;
+  if (!hasFault || etcd === null) return false;
+  return [...etcd.keys.values()].filter(({ changes }) => changes.at(-1)?.type === "put").length <= FEW_KEYS;
+}
+
+interface PanelWishes {
+  readonly hasFreeColumn?: boolean;
+  /** The terminals and the list give way to the lanes. */
+  readonly isLow?: boolean;
+}
+
+/** The terminals grow while the latest one has a pasted block or a table that does not fit, and never hide its output to give way. */
 export function terminalLayout(
   room: Room,
-  { memberIds }: Mirror,
+  view: Mirror,
   latest: ConsoleView | undefined,
-  hasFreeColumn = false,
+  { hasFreeColumn = false, isLow = false }: PanelWishes = {},
 ): Layout {
-  const counts = { ...terminalCounts(memberIds.length), hasFreeColumn };
+  const counts = { ...terminalCounts(laneIds(view).length), hasFreeColumn };
   const usual = layoutOf(room, counts);
-  if (latest === undefined) return usual;
-  const lines = latestLines(latest);
-  const isBlock = lines.filter(({ stream }) => stream === "typed").length > 1 || hasTable(latest);
-  const space = boxAt(usual.cards, 0).height - TERMINAL_FRAME.head - TERMINAL_FRAME.foot;
-  return isBlock && lines.length * LINE_HEIGHT > space ? layoutOf(room, { ...counts, terminals: "tall" }) : usual;
+  const lines = latest === undefined ? [] : latestLines(latest);
+  const fits = ({ cards }: Layout): boolean =>
+    lines.length * LINE_HEIGHT <= boxAt(cards, 0).height - TERMINAL_FRAME.head - TERMINAL_FRAME.foot;
+  const low = isLow && usual.isSide ? layoutOf(room, { ...counts, terminals: "low" }) : null;
+  if (low !== null && fits(low)) return low;
+  const isBlock =
+    lines.filter(({ stream }) => stream === "typed").length > 1 || (latest !== undefined && hasTable(latest));
+  return isBlock && !fits(usual) ? layoutOf(room, { ...counts, terminals: "tall" }) : usual;
 }
 
 export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: TerminalOptions): TerminalScene {

@@ -95,5 +95,5 @@ function logFace(scene: SceneContent, { id, label, requests, holder }: TourLog, 
   const free = rows
     .slice(cells.length)
     .map((box) => plate(box, { radius: box.height / 4, edge: { ...VACANT_EDGE, width: 1 } }));
-  return { id, label, part: ["log", id], marks: free, cells, commitBar: null, count: null };
+  return { id, label, part: ["log", id], marks: free, cells, commitBar: null, count: null, stages: { marks: [] } };
 }

@@ -5,6 +5,7 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { isDeletion } from "../../model/chain.ts";
 import type { Hop } from "../../model/hops.ts";
 import type { TokenWords } from "../../model/content.ts";
+import { FAULT_WORDS } from "../../scene/fault-messages.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { raftToken } from "../raft/token-words.ts";
 import { keyName } from "./entry-text.ts";
@@ -44,9 +45,13 @@ function newsOf(view: Mirror, lang: Lang, legs: readonly Leg[]): string {
 function tileOf(view: Mirror, lang: Lang, { id }: Hop, legs: readonly Leg[]): TokenWords {
   const cause = legs[0]?.cause;
   const look = cause?.is === "expiry" ? "expiry" : "cause";
-  const entry = view.etcd?.entries.get(legs.find((leg) => leg.id === id)?.entry ?? "") ?? comingEntry(view, legs);
+  const carried = legs.find((leg) => leg.id === id)?.entry;
+  // The entries that follow a snapshot belong to the same chain.
+  if (cause?.is === "catch-up" && cause.isSnapshot && carried === legs[0]?.entry)
+    return { look, glyph: "snapshot", text: FAULT_WORDS[lang].snapshot };
+  const entry = view.etcd?.entries.get(carried ?? "") ?? comingEntry(view, legs);
   const words = entry && entryWords(entry, namingOf(view, lang));
   if (words) return { look, glyph: words.glyph, text: `${words.verb.at(-1)} ${words.name}` };
-  if (cause?.is === "catch-up") return { look, glyph: cause.isSnapshot ? "disk" : "key", text: "" };
+  if (cause?.is === "catch-up") return { look, glyph: "key", text: "" };
   return { look, glyph: "crown", text: PICTURE_MESSAGES[lang].verbs.noOp.join("") };
 }

@@ -7,6 +7,7 @@ import {
   idleSpeedOf,
   isDown,
   linked,
+  linkKey,
   type MemberView,
   type Micros,
   type ProcessId,
@@ -18,7 +19,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import { languageOf } from "../../../../i18n/language.ts";
 import { formatSpan } from "../../../../i18n/span.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
-import { clusterOf, confOf, confPlaceOf, lacksQuorum } from "../../../../shared/view/facts.ts";
+import { clusterOf, confOf, confPlaceOf, lacksQuorum, laneIds } from "../../../../shared/view/facts.ts";
 import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { memberModel } from "../../../stage/cluster/model.ts";
@@ -26,6 +27,7 @@ import { STORY_MESSAGES } from "../../../stage/words/messages.ts";
 import { type Chain, currentStep, isCommitted } from "../../model/chain.ts";
 import type { Count, MemberContent, Tone } from "../../model/content.ts";
 import type { TimeSpan } from "../../marks/marks.ts";
+import { FAULT_WORDS } from "../../scene/fault-messages.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import type { Wordings } from "../../marks/text-fit.ts";
 
@@ -34,9 +36,15 @@ const RESULT_STAYS: Micros = SECOND;
 export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): MemberContent[] {
   const messages = PICTURE_MESSAGES[lang];
   const cluster = clusterOf(view);
-  return view.memberIds.flatMap((id): MemberContent | [] => {
+  return laneIds(view).map((id): MemberContent => {
     const member = view.members.get(id);
-    if (member === undefined) return [];
+    const place = view.membership.find((one) => one.id === id);
+    const isLearner = place?.is === "learner";
+    // A removed member that has not heard of that may still lead or campaign, and then looks so.
+    const isQuiet = member?.role === "follower" || member?.role === "learner";
+    if (place?.is === "removed" && isQuiet) return absentContent(id, "removed", lang);
+    if (member === undefined || place?.isStarted === false)
+      return { ...absentContent(id, "unstarted", lang), isLearner };
     const { look, role, label } = memberModel(member, cluster, STORY_MESSAGES[lang]);
     const isAlone = lacksQuorum(view, member);
     const candidacy = shownCandidacy(view, id);
@@ -53,6 +61,7 @@ export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): M
     return {
       id,
       look: look === "candidate" && member.role === "pre-candidate" ? "pre-vote" : look,
+      isLearner,
       role,
       term: member.term,
       label: [label, ...remarks.filter(Boolean)].join(", "),
@@ -66,6 +75,13 @@ export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): M
         : copiesOf(view, member, chain, lang),
     };
   });
+}
+
+function absentContent(id: ProcessId, look: "removed" | "unstarted", lang: Lang): MemberContent {
+  const role = FAULT_WORDS[lang][look];
+  const label = STORY_MESSAGES[lang].label(id, [role]);
+  const idle = { term: null, isAlone: false, note: null, candidacy: null, tally: [], draining: null, count: null };
+  return { id, look, role, label, ...idle };
 }
 
 function shownCandidacy(view: Mirror, id: ProcessId): Candidacy | null {
@@ -97,10 +113,13 @@ function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberContent["no
   const disk = view.slow.disks.find((one) => one.id === id);
   if (disk) return { wordings: messages.slowDisk(formatSpan(languageOf(lang), disk.takes)), tone: "danger" };
   const place = confPlaceOf(id)(view);
+  if (place === "learner" && !view.settings.broken.includes("count-learners"))
+    return { wordings: FAULT_WORDS[lang].learner, tone: "neutral" };
   if (place === "old" || place === "new") return { wordings: [strings.halves[place]], tone: "neutral" };
   // With a hatched lane between them, two members would otherwise look cut off from each other.
   const others = reachedBy(member, clusterOf(view)).flatMap((one) => (one.id === id ? [] : one.id));
-  const isSplit = view.memberIds.some((a) => view.memberIds.some((b) => !linked(view.cuts, a, b)));
+  const isCut = (from: ProcessId, to: ProcessId): boolean => view.cuts.has(linkKey({ from, to }));
+  const isSplit = view.memberIds.some((a) => view.memberIds.some((b) => isCut(a, b) && isCut(b, a)));
   if (!isSplit || view.memberIds.length !== 3 || others.length === 0) return null;
   return { wordings: [messages.reaches(others.join(", ")), `↔ ${others.join(" ")}`], tone: "neutral" };
 }

@@ -77,8 +77,9 @@ export function registerToken(lang: Lang, { id, kind, stop }: Hop, legs: readonl
   if (kind === "answer")
     return { ...tile(cause?.is === "read" ? text || (messages.unset.at(-1) ?? "") : messages.done), look: "answer" };
   // The entries that follow a snapshot belong to the same chain.
-  if (cause?.is === "catch-up")
-    return tile(cause.isSnapshot && entry === legs[0]?.entry ? messages.snapshot : messages.upTo(indexOfEntry(entry)));
+  if (cause?.is === "catch-up" && cause.isSnapshot && entry === legs[0]?.entry)
+    return { ...tile(messages.snapshot), glyph: glyph ?? "snapshot" };
+  if (cause?.is === "catch-up") return tile(messages.upTo(indexOfEntry(entry)));
   if (cause?.is === "membership") return tile(shortChange(cause.change));
   return tile(cause?.is === "campaign" ? RAFT_MESSAGES[lang].noOp : value);
 }

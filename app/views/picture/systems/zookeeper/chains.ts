@@ -16,6 +16,7 @@ import {
 import { letterOf } from "../../model/client-model.ts";
 import { type Hop, legsOf } from "../../model/hops.ts";
 import type { TokenWords } from "../../model/content.ts";
+import { FAULT_WORDS } from "../../scene/fault-messages.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { chooseChain, hasChangedLeader } from "../raft/choose-chain.ts";
 import { catchUpText, replicationText } from "../raft/step-text.ts";
@@ -170,6 +171,8 @@ export function zooKeeperToken(view: Mirror, lang: Lang, { id, kind }: Hop, legs
     return { look: "vote", glyph: ["vote", "pre-vote", "ack"].includes(kind) ? "tick" : null, text: "" };
   if (kind === "ack") return { look: "cause", glyph: "tick", text: "" };
   if (kind === "notify" || kind === "read") return { look: "cause", glyph: null, text };
+  if (legs[0]?.id === id && legs[0].cause?.is === "catch-up" && legs[0].cause.isSnapshot)
+    return { look: "cause", glyph: "snapshot", text: FAULT_WORDS[lang].snapshot };
   if (kind === "answer" || cause === "catch-up") {
     const isFirst = view.lab?.queue[0]?.client === to;
     return { look: "cause", glyph: "key", text: isFirst ? PICTURE_MESSAGES[lang].hops.youAreFirst : "" };

@@ -246,7 +246,7 @@ export class RedisTruth extends Truth {
 
   override async read(): Promise<void> {
     const { sim, inline } = await this.run.lookahead();
-    this.at = sim.now;
+    this.readSimulator(sim);
     this.sentinelsChoice = undefined;
     this.servers = sim.living().flatMap(({ id }): TrueServer | [] => {
       const process = inline.get(id);

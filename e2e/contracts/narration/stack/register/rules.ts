@@ -169,6 +169,14 @@ function wasOverwritten({ truth }: Known, id: string, index: string, name = ""):
 /** Each note follows the name of its member. */
 export const NOTE_RULES: Rules = [
   [/(n\d): voted (n\d)/, ({ truth }, id, vote) => truth.member(id)?.vote === vote],
+  [
+    /(n\d): learner(?: · no vote)?/,
+    ({ truth }, id) => truth.confs.some(({ learners }) => learners.some((one) => one === id)),
+  ],
+  [
+    /(n\d): removed/,
+    ({ truth }, id) => truth.confs.some(({ voters, learners }) => ![...voters, ...learners].some((one) => one === id)),
+  ],
   [/(n\d): slow(?: disk(?:: .+)?)?/, ({ truth }, id) => truth.slowDisks.has(id)],
   [
     /(n\d): (?:empty|← ends at index (\d+))/,
