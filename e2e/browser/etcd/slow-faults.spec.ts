@@ -5,7 +5,7 @@ import { expect, test } from "../harness.ts";
 
 test("a bad link has its tag and its words for a screen reader, and the legend explains it", async ({ page }) => {
   await page.goto(`/#${await linkTo("bad-links")}`);
-  await expect(page.locator("[data-fault]")).toHaveText([/n1 can’t hear n2/, /From n2 to n3: 300\sms/, /30% lost/]);
+  await expect(page.locator("[data-fault-tag]")).toHaveText([/n1 can’t hear n2/, /From n2 to n3: 300\sms/, /30% lost/]);
   await expect(page.getByText("2 of 3 voters answer, 2 needed").last()).toBeVisible();
   await page.getByRole("button", { name: "How to read this" }).click();
   await expect(page.getByRole("dialog")).toContainText("An arrowhead means that messages get through.");

@@ -12,11 +12,11 @@ test("a leader with a slow disk loses leadership on the next write, and catches 
   await expect(page.getByText("slow disk: 4 s")).toBeVisible();
   await write(page, "x");
   await expect(member(page, id)).toHaveAccessibleName(/follower.*waits for an fsync of 4\ss/);
-  await expect(page.locator("[data-fault]")).toContainText("fsync");
+  await expect(page.locator("[data-fault-tag]")).toContainText("fsync");
   await expect(leader(page)).toHaveCount(1);
   await openPanel(page, "Network");
   await page.getByLabel("Fsync latency").selectOption({ label: "normal" });
-  await expect(page.locator("[data-fault]")).toBeHidden();
+  await expect(page.locator("[data-fault-tag]")).toBeHidden();
   await expect(page.getByText("slow disk: 4 s")).toBeHidden();
   await expect.poll(async () => (await progressOf(page, "x"))[id]).toBe("applied");
 });

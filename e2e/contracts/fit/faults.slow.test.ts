@@ -5,6 +5,7 @@ import { STATES } from "../../fixtures/states.ts";
 import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
 import { languageOf } from "../../../app/i18n/language.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
+import { tokenContents } from "../../../app/views/picture/scene/token-content.ts";
 import { ScriptedRun } from "../../../app/views/picture/testing.ts";
 
 async function sceneAfter(script: string, room = { width: 1_300, height: 560 }) {
@@ -53,6 +54,7 @@ it.each([
   [`${ETCD}; slow-network 650`, []],
   [STATES.replacing, ["2 of 3 voters answer, 2 needed"]],
   [STATES.learning, []],
+  [STATES["zookeeper-reconnected"], ["2 of 3 servers answer, 2 needed"]],
 ])("after %s, the count of voters is %j", async (script, texts) => {
   expect(textsIn((await sceneAfter(script)).faces.raft.foot?.turnout)).toEqual(texts);
 });
@@ -76,6 +78,11 @@ it("a log that is behind shows what it has not received, stored and applied", as
   const waiting = await sceneAfter(STATES["slow-disk"]);
   expect(waiting.faces.raft.logs.map(({ stages }) => textsIn(stages))).toEqual([[], ["applied", "in memory"], []]);
   expect(waiting.logs[1]?.cells.at(-1)?.label).toMatch(/, not on disk yet, not applied yet$/);
+});
+
+it("a snapshot travels as a snapshot, and not as its last entry", async () => {
+  const scene = await sceneAfter(`${ETCD}; crash n1; type put a 1; at 7; snapshot n2; at 8; restart n1; until resends`);
+  expect(tokenContents(scene)).toMatchObject([{ glyph: "snapshot", text: "snapshot" }]);
 });
 
 it("a client is not said to reach a member that is down", async () => {

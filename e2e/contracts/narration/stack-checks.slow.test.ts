@@ -108,7 +108,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "An earlier holder’s lease expired, and it did not notice",
       "The lock had expired",
       "A waiter mistook a timeout for its turn",
-      "One of the clients was not in the queue at all",
+      "At least one client was not in the queue at all",
       "Two clients claimed the lock at once",
       "A overwrote B’s update",
       "A read 0, and later wrote 1 over the 1 that B had written meanwhile",

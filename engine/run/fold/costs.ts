@@ -4,9 +4,9 @@ import type { ProcessId } from "../../bus/command.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import type { WriteTracker } from "../../systems/contract/fold.ts";
 import type { CostView, DiskWait, LeaderChange, SlowLink } from "../../trace/cost.ts";
-import type { PartChange } from "../../trace/part.ts";
+import type { PartChange, TableChange } from "../../trace/part.ts";
 import { TrackedMap } from "../../trace/tracked-map.ts";
-import type { MemberView } from "../../trace/view.ts";
+import type { MemberView, Turnout } from "../../trace/view.ts";
 import type { Conditions, ConditionsView } from "./conditions.ts";
 import { Intervals, type IntervalsState, NO_INTERVALS } from "./intervals.ts";
 import type { Logs } from "./logs.ts";
@@ -16,6 +16,7 @@ import { quorumRoundTrip } from "./round-trip.ts";
 import { updateDiskWaits, updateSlowLinks } from "./slow-spans.ts";
 import { type Leadership, NO_STALLS, Stalls, type StallsState, type StallTimes } from "./stalls.ts";
 import type { Statuses } from "./statuses.ts";
+import { turnoutOf } from "./turnout.ts";
 import { NO_WRITES, Writes, type WritesState } from "./writes.ts";
 
 export interface CostsState {
@@ -74,9 +75,14 @@ export class Costs {
   readonly #leaderChanges: TrackedMap<number, LeaderChange>;
   readonly #diskWaits: Intervals<DiskWait>;
   readonly #slowLinks: Intervals<SlowLink>;
+  readonly #tables: readonly (readonly [
+    string,
+    Pick<TrackedMap<number, { readonly id: number }>, "takeChanges" | "all">,
+  ])[];
   #lastElected: ProcessId | null;
   #handingOver: ProcessId | null;
   #seenConditions: ConditionsView;
+  #counted: { readonly turnout: Turnout | null } | null = null;
   #sentCounts: CostView["writeCounts"];
 
   /** @param limit the number of items to keep of each kind */
@@ -91,10 +97,24 @@ export class Costs {
     this.#leaderChanges = new TrackedMap(state.leaderChanges);
     this.#diskWaits = new Intervals(state.diskWaits, limit);
     this.#slowLinks = new Intervals(state.slowLinks, limit);
+    this.#tables = Object.entries({
+      writes: this.#writes.kept,
+      stalls: this.#stalls.kept,
+      leaderChanges: this.#leaderChanges,
+      diskWaits: this.#diskWaits.kept,
+      slowLinks: this.#slowLinks.kept,
+    });
     this.#lastElected = state.lastElected;
     this.#handingOver = state.handingOver;
     this.#seenConditions = sources.conditions.view;
     this.#sentCounts = state.writes.counts;
+  }
+
+  /** The voters that answer. It depends on the same events as the leadership, so it is counted only after one of them. */
+  get turnout(): Turnout | null {
+    const { members, statuses, conditions } = this.#sources;
+    this.#counted ??= { turnout: turnoutOf(members.all(), statuses.view.leader, conditions.view) };
+    return this.#counted.turnout;
   }
 
   /** Call for every event. */
@@ -130,19 +150,22 @@ export class Costs {
 
   /** What changed since the last call; null when nothing did. */
   delta(): PartChange<CostView> | null {
-    const changes = this.#tables().map(([name, kept]) => [name, kept.takeChanges()] as const);
-    const tables = changes.filter(([, change]) => change !== null);
+    let tables: Record<string, TableChange> | undefined;
+    for (const [name, kept] of this.#tables) {
+      const change = kept.takeChanges();
+      if (change !== null) tables = { ...tables, [name]: change };
+    }
     const writeCounts = this.#writes.counts;
+    if (tables === undefined && writeCounts === this.#sentCounts) return null;
     const fields = writeCounts === this.#sentCounts ? {} : { writeCounts };
-    if (tables.length === 0 && writeCounts === this.#sentCounts) return null;
     this.#sentCounts = writeCounts;
-    return { fields, tables: Object.fromEntries(tables) };
+    return { fields, tables: tables ?? {} };
   }
 
   keyframe(): PartChange<CostView> {
     return {
       fields: { writeCounts: this.#writes.counts },
-      tables: Object.fromEntries(this.#tables().map(([name, kept]) => [name, { changed: kept.all() }])),
+      tables: Object.fromEntries(this.#tables.map(([name, kept]) => [name, { changed: kept.all() }])),
     };
   }
 
@@ -159,16 +182,6 @@ export class Costs {
     };
   }
 
-  #tables() {
-    return Object.entries({
-      writes: this.#writes.kept,
-      stalls: this.#stalls.kept,
-      leaderChanges: this.#leaderChanges,
-      diskWaits: this.#diskWaits.kept,
-      slowLinks: this.#slowLinks.kept,
-    });
-  }
-
   #update(at: Micros): void {
     const { view } = this.#sources.conditions;
     if (view !== this.#seenConditions) {
@@ -176,6 +189,7 @@ export class Costs {
       updateSlowLinks(this.#slowLinks, view, at);
       this.#seenConditions = view;
     }
+    this.#counted = null;
     this.#stalls.setLeader(this.#leadership(view), at);
   }
 

@@ -45,7 +45,6 @@ import { fromEach, type Parts } from "./parts.ts";
 import { SceneDetector, type SceneDetectorState } from "./scene-detector.ts";
 import { Spans, type SpansState } from "./spans.ts";
 import { Statuses } from "./statuses.ts";
-import { turnoutOf } from "./turnout.ts";
 
 /** Counts of message events and role changes, used to step to the next one. */
 export interface Counts {
@@ -300,9 +299,8 @@ export class Fold {
   /** The values that a delta replaces as a whole. */
   #wholeValues(): Partial<Delta> {
     const membership = this.#membership.places;
-    const [conditions, status] = [this.#conditions.view, this.#statuses.view];
-    const turnout = share(this.#published.turnout, turnoutOf(this.#members.all(), status.leader, conditions)) ?? null;
-    return { ...conditions, membership, turnout, violation: this.#violation, status };
+    const turnout = share(this.#published.turnout, this.#costs.turnout) ?? null;
+    return { ...this.#conditions.view, membership, turnout, violation: this.#violation, status: this.#statuses.view };
   }
 
   /** The complete view, for a receiver with no prior state. */

@@ -3,21 +3,19 @@
  * learner or a removed member gets a tag too, if nothing else has room to say what it is.
  */
 import { present } from "../../../../engine/index.ts";
-import { formatRoughSpan } from "../../../i18n/span.ts";
 import { marksIn } from "../marks/face-tree.ts";
-import { along, type Box, centreOf, clamp, lengthOf, type Point } from "../marks/geometry.ts";
-import { blend, type Edge, type Figure, type Mark, squareAt } from "../marks/marks.ts";
-import { badge, figure, type Piece, row, sign, words } from "../marks/pieces.ts";
-import type { Ruler, Type } from "../marks/text-fit.ts";
+import { along, type Box, centreOf, lengthOf, type Point } from "../marks/geometry.ts";
+import { type Figure, squareAt } from "../marks/marks.ts";
+import { figure, type Piece } from "../marks/pieces.ts";
 import type { MemberContent } from "../model/content.ts";
 import { clearSpot, inkIn, inside, obstacleAt } from "../scene/clearing.ts";
-import { FAULT_WORDS } from "../scene/fault-messages.ts";
 import { type LinkTag, linkTags } from "../scene/link-tags.ts";
 import { laneAt } from "../scene/routes.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { BreakFace } from "./link.ts";
 import type { FootFace, LogFace } from "./log.ts";
 import { type MemberFace, noteStart } from "./member.ts";
+import { rolePiece, syncBar, syncWordings, TAG_HEIGHT, tagPiece } from "./tag-pieces.ts";
 
 export interface FaultTag extends Figure {
   /** The accessible name. Empty if the member's own name says it. */
@@ -32,12 +30,6 @@ interface Placed {
   readonly foot: FootFace | null;
 }
 
-type Sync = NonNullable<MemberContent["sync"]>;
-
-const TYPE: Type = { size: 13, weight: 600 };
-/** Two rows of tags fit between the cards and the lanes. */
-const HEIGHT = 18;
-const EDGE: Edge = { paint: "danger", width: 1.5 };
 /** A tag keeps clear of a link by avoiding squares of this side along it. */
 const STRAND_ROOM = 16;
 /** From a disc's edge to the middle of a tag on a ring. The term stands on the lower edge. */
@@ -72,7 +64,7 @@ export function faultTags(scene: SceneContent, raft: Placed, layers: unknown, so
     let spot: Point | null = null;
     for (const lines of avoided) spot ??= clearSpot(wanted, piece, [...taken, ...lines], layout);
     // A search gives up far from where it began, so the next begins above the logs. The last may cover their entries.
-    const aboveLogs = { x: layout.width, y: laneAt(layout, 0).box.y - HEIGHT };
+    const aboveLogs = { x: layout.width, y: laneAt(layout, 0).box.y - TAG_HEIGHT };
     const besideLogs = (box: Box): boolean => box.x < layout.log.x || placed.includes(box);
     spot ??=
       clearSpot(aboveLogs, piece, taken, layout) ?? clearSpot(aboveLogs, piece, taken.filter(besideLogs), layout);
@@ -97,11 +89,9 @@ export function faultTags(scene: SceneContent, raft: Placed, layers: unknown, so
     const piece = tagPiece(ruler, tag.text);
     return putNear(piece, wantedFor(scene, tag, piece), tag.label);
   });
-  const roles = unnamed.map((member) => {
-    const text = words(ruler, `${member.id}: ${member.role}`, TYPE, "ink-2");
-    const piece = badge(text, { height: HEIGHT, padding: 6, fill: "paper", edge: { ...EDGE, paint: "line-strong" } });
-    return putNear(piece, laneAt(layout, members.indexOf(member)).disc, "");
-  });
+  const roles = unnamed.map((member) =>
+    putNear(rolePiece(ruler, `${member.id}: ${member.role}`), laneAt(layout, members.indexOf(member)).disc, ""),
+  );
   return [...bars, ...tags, ...roles];
 }
 
@@ -130,9 +120,6 @@ function obstaclesIn(raft: Placed): Box[] {
   ];
 }
 
-const tagPiece = (ruler: Ruler, text: string): Piece =>
-  badge(words(ruler, text, TYPE, "danger-ink"), { height: HEIGHT, padding: 6, fill: "paper", edge: EDGE });
-
 /** The places of a member's note. */
 function spotsAt({ layout }: SceneContent, lane: number, piece: Piece): Point[] {
   const { x, y } = laneAt(layout, lane).disc;
@@ -154,37 +141,3 @@ function wantedFor(scene: SceneContent, { ways, member }: LinkTag, piece: Piece)
   // Under a staircase, the links cross an otherwise empty corner.
   return layout.lines ? { x: mean("x"), y: mean("y") } : { x: 0, y: centreOf(laneAt(layout, discs.length - 1).box).y };
 }
-
-/** Each wording as it reads now, and as it will at the end, so that the bar keeps its width. */
-function syncWordings({ language, clock }: SceneContent, { from, to, isSilent }: Sync): (readonly [string, string])[] {
-  const messages = FAULT_WORDS[language.lang];
-  const all = formatRoughSpan(language, to - from);
-  const numberOf = (time: number): string =>
-    to - from < 1e6 ? language.number(time / 1e3, 0) : language.number(Math.floor(time / 1e5) / 10, 1);
-  const wordingsAt = (time: number): string[] => {
-    const own = messages.sync(numberOf(time), all);
-    return [...(isSilent ? messages.silent.map((remark) => `${own[0]} · ${remark}`) : []), ...own];
-  };
-  const last = wordingsAt(to - from);
-  return wordingsAt(clamp(clock - from, 0, to - from)).map((text, i) => [text, last[i] ?? text]);
-}
-
-/** The bar fills in true time, behind its words. */
-function syncBar({ ruler, clock }: SceneContent, sync: Sync, [text, longest]: readonly [string, string]): Piece {
-  const contentOf = (own: string): Piece => row(3, sign("disk", 14, "danger-ink"), words(ruler, own, TYPE, "ink"));
-  const look = { height: HEIGHT, padding: 6, edge: EDGE };
-  const label = badge(contentOf(text), { ...look, widthMin: badge(contentOf(longest), look).width });
-  const level = clamp((clock - sync.from) / (sync.to - sync.from), 0, 1);
-  return {
-    ...label,
-    marksAt(corner, anchor) {
-      const box = { ...corner, width: label.width, height: label.height };
-      return [...fillingBar(box, level, sync), ...label.marksAt(corner, anchor)];
-    },
-  };
-}
-
-export const fillingBar = (box: Box, level: number, time: Sync | null): Mark[] => [
-  { is: "plate", box, fill: "raised" },
-  { is: "bar", box, level, draining: time, isFilling: true, paint: blend("danger", "32%", "raised"), track: "raised" },
-];

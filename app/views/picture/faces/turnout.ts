@@ -26,12 +26,15 @@ export function voterDots(has: number, voters: number, needs: number): Piece {
   };
 }
 
-export function turnoutWordings({ view, language }: Moment, { answering, voters, needs, hasLate }: Turnout): string[] {
-  const { answers, turnout } = FAULT_WORDS[language.lang];
+export function turnoutWordings(
+  { view, model, language }: Moment,
+  { answering, voters, needs, hasLate }: Turnout,
+): string[] {
+  const { counted, inTime, eachOther, turnout } = FAULT_WORDS[language.lang];
+  const who = counted[model.lanes.counted ?? "voters"][voters === 1 ? "one" : "many"];
   // Beside a leader that has lost its quorum, a majority that answers must not seem to answer that leader.
   const isLeaderless = view.status.leader === null && answering.length >= Math.max(2, needs);
-  const verb = answers[hasLate ? "inTime" : isLeaderless ? "eachOther" : "usual"](answering.length);
-  return turnout(answering.length, voters, needs, verb);
+  return turnout(answering.length, voters, needs, who, hasLate ? inTime : isLeaderless ? eachOther : "");
 }
 
 /** Null if not even the dots have room. */

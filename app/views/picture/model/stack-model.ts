@@ -32,6 +32,8 @@ export interface Lanes {
   readonly about: Wordings;
   /** Takes the place of `about` while a voter is missing. */
   readonly turnout?: Turnout | null;
+  /** What that count calls them. Default: voters. */
+  readonly counted?: "servers";
   /** It explains the commit bar, or the dashed cells. */
   readonly legend: { readonly of: "bar" | "dashes"; readonly text: string };
   /** The index at which the visible cells end, unless the user moves them. */

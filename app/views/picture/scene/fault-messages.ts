@@ -15,19 +15,21 @@ const EN = {
   everyLink: (what: string) => `every link: ${what}`,
   oneWay: (from: string, to: string, what: string) => `From ${from} to ${to}: ${what}`,
   bothWays: (one: string, other: string, what: string) => `Between ${one} and ${other}, each way: ${what}`,
-  answers: {
-    usual: (has: number): string => (has === 1 ? "answers" : "answer"),
-    inTime: (has: number): string => (has === 1 ? "answers in time" : "answer in time"),
-    eachOther: (_has: number): string => "answer each other",
+  counted: { voters: { one: "voter", many: "voters" }, servers: { one: "server", many: "servers" } },
+  inTime: " in time",
+  eachOther: " each other",
+  /** @param how `inTime`, `eachOther` or empty */
+  turnout: (has: number, of: number, needs: number, who: string, how: string) => {
+    const verb = `${has === 1 ? "answers" : "answer"}${how}`;
+    return [
+      `${has} of ${of} ${who} ${verb}, ${needs} needed`,
+      `${has} of ${of} ${verb}, ${needs} needed`,
+      `${has} of ${of} ${who}, ${needs} needed`,
+      `${has} of ${of}, ${needs} needed`,
+      `${has}/${of}, ${needs} needed`,
+      `${needs} needed`,
+    ];
   },
-  turnout: (has: number, of: number, needs: number, verb: string) => [
-    `${has} of ${of} ${of === 1 ? "voter" : "voters"} ${verb}, ${needs} needed`,
-    `${has} of ${of} ${verb}, ${needs} needed`,
-    `${has} of ${of} voters, ${needs} needed`,
-    `${has} of ${of}, ${needs} needed`,
-    `${has}/${of}, ${needs} needed`,
-    `${needs} needed`,
-  ],
   learner: ["learner · no vote", "learner"],
   removed: "removed",
   unstarted: "not started",
@@ -56,10 +58,12 @@ export const FAULT_WORDS = defineMessages({
     everyLink: (what) => `每条链路：${what}`,
     oneWay: (from, to, what) => `从 ${from} 到 ${to}：${what}`,
     bothWays: (one, other, what) => `${one} 与 ${other} 之间，每个方向：${what}`,
-    answers: { usual: () => "应答", inTime: () => "及时应答", eachOther: () => "能互相应答" },
-    turnout: (has, of, needs, verb) => [
-      `${of} 个投票者中 ${has} 个${verb}，需要 ${needs} 个`,
-      `${has}/${of} ${verb}，需要 ${needs}`,
+    counted: { voters: { one: "投票者", many: "投票者" }, servers: { one: "服务器", many: "服务器" } },
+    inTime: "及时",
+    eachOther: "能互相",
+    turnout: (has, of, needs, who, how) => [
+      `${of} 个${who}中 ${has} 个${how}应答，需要 ${needs} 个`,
+      `${has}/${of} ${how}应答，需要 ${needs}`,
       `${has}/${of}，需要 ${needs}`,
       `需要 ${needs}`,
     ],

@@ -176,7 +176,7 @@ export const LOCK_RULES: readonly Rule[] = [
     isWrong,
   ],
   [/(?:A waiter mistook [\w’ ]+ for its turn|A waiter misread its position in the queue)/, isWrong],
-  [/One of the clients was not in the queue at all/, isWrong],
+  [/At least one client was not in the queue at all/, isWrong],
   [
     /(Two|\d+) clients claimed the lock at once/,
     ({ truth }, words) => {

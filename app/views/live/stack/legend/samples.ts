@@ -1,7 +1,7 @@
 /** A small drawing of each mark that the legend explains. */
 import { IN_MEMORY } from "../../../picture/faces/cell.ts";
-import { fillingBar } from "../../../picture/faces/fault-tags.ts";
 import { BROKEN_SIGN } from "../../../picture/faces/link.ts";
+import { fillingBar } from "../../../picture/faces/tag-pieces.ts";
 import { numberPiece } from "../../../picture/faces/trail.ts";
 import { voterDots } from "../../../picture/faces/turnout.ts";
 import { type Box, centreOf } from "../../../picture/marks/geometry.ts";

@@ -19,6 +19,7 @@ export function zooKeeperLanes(view: Mirror, language: Language): Lanes {
     ...lanes,
     title: standIn,
     about,
+    counted: "servers",
     members: (chain) => lanes.members(chain).map((member) => withoutRaft(view, member, lang)),
     indexLabel: (index) => [String(index)],
   };
