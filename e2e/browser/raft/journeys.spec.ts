@@ -161,7 +161,7 @@ test("a machine is added as a learner, catches up, is promoted, and counts towar
   await expect(member(page, "n6")).toHaveAccessibleName(/^n6: follower/);
   await expect(page.getByText("6 of 6 up")).toBeVisible();
   await menuOf(page, "n6", "Remove from the cluster");
-  await expect(member(page, "n6")).toHaveAccessibleName(/^n6: non-member/);
+  await expect(member(page, "n6")).toHaveAccessibleName("n6: removed");
   await menuOf(page, "n6", "Remove the machine");
   await expect(members(page)).toHaveCount(5);
 });

@@ -56,7 +56,8 @@ it.each([
   [STATES.learning, []],
   [STATES["zookeeper-reconnected"], ["2 of 3 servers answer, 2 needed"]],
 ])("after %s, the count of voters is %j", async (script, texts) => {
-  expect(textsIn((await sceneAfter(script)).faces.raft.foot?.turnout)).toEqual(texts);
+  const { faces } = await sceneAfter(script, { width: 1_800, height: 800 });
+  expect(textsIn(faces.raft.foot?.turnout)).toEqual(texts);
 });
 
 it("removed and unstarted members have no links, and a learner is square", async () => {
