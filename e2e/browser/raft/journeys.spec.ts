@@ -154,7 +154,7 @@ test("a machine is added as a learner, catches up, is promoted, and counts towar
   const region = page.getByRole("region", { name: "Members" });
   await region.getByRole("button", { name: "Add n6 as learner" }).click();
   await expect(member(page, "n6")).toHaveAccessibleName(/^n6: learner/);
-  await expect(page.getByText("1 learner", { exact: false })).toBeVisible();
+  await expect(page.getByText(/ · 1 learner/)).toBeVisible();
   await expect.poll(async () => (await progressOf(page, "apples"))["n6"]).toBe("applied");
 
   await menuOf(page, "n6", "Promote to voter");

@@ -81,6 +81,14 @@ it.each([
     `${SET_NX}; at 1; cut n1 n2 s1; at 3; cut n2 s1; mend n1 s1; at 6`,
     ["n1 is the new primary", /^n2 does not know that n1/],
   ],
+  [
+    `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 4`,
+    ["n1 is left as the primary, without a failover", "n1 was left with A’s key"],
+  ],
+  [
+    `${SET_NX}; at 1; cut n1 n2 s1 C; cut A n2 s1; cut B n2 s1; at 10; crash n2; at 11`,
+    [/^The other primary had C’s key/],
+  ],
   [`${ZNODES}; at 8; before-copy; at 20`, [/nobody is told OK/, /no client relies on it/]],
   ["run program=etcd-fair-mended; at 8; before-copy; at 20", [/nobody is told OK/, /no client relies on it/]],
   [`${ZNODES}; at 1; crash n1; crash n2; at 10; restart n1; at 14`, ["B: I’m waiting for A’s old znode."]],

@@ -23,6 +23,9 @@ import type { Headline } from "./rule.ts";
 const MESSAGES = defineMessages({
   en: {
     newPrimary: (id: string) => `${id} is the new primary.`,
+    leftOver: (id: string) => `${id} is left as the primary, without a failover.`,
+    leftWith: (id: string, key: string) => `${id} was left with ${key}.`,
+    leftWithout: (id: string, key: string) => `The other primary had ${key}, but ${id} did not.`,
     restarted: (id: string) => `${id} has restarted.`,
     free: "The lock was free, so there was no key to lose.",
     kept: "The copy had arrived in time. Nothing made sure of that.",
@@ -43,6 +46,9 @@ const MESSAGES = defineMessages({
   },
   zh: {
     newPrimary: (id) => `${id} 是新的主节点。`,
+    leftOver: (id) => `没有发生故障转移，${id} 成了剩下的主节点。`,
+    leftWith: (id, key) => `${id} 当时有 ${key}。`,
+    leftWithout: (id, key) => `另一个主节点有 ${key}，${id} 却没有。`,
     restarted: (id) => `${id} 已重启。`,
     free: "当时锁是空闲的，所以没有键可丢。",
     kept: "复制及时送达了，但这没有任何保证。",
@@ -67,6 +73,15 @@ const TAKEOVER_SHOWN: Micros = 7 * SECOND;
 
 const isRestart = ({ from, to, isPromotion }: Takeover): boolean => from === to && !isPromotion;
 
+/** The deciding primary has gone, and a replaced one still takes writes. Nobody chose that one, or sent it a copy. */
+const isLeftOver = ({ from, to, isPromotion }: Takeover): boolean => from !== to && !isPromotion;
+
+function eventText(takeover: Takeover, lang: Lang): string {
+  const { restarted, leftOver, newPrimary } = MESSAGES[lang];
+  if (isRestart(takeover)) return restarted(takeover.to);
+  return isLeftOver(takeover) ? leftOver(takeover.to) : newPrimary(takeover.to);
+}
+
 /** The first sentence that fits decides. */
 function inheritanceText(view: Mirror, takeover: Takeover, lang: Lang): string {
   const messages = MESSAGES[lang];
@@ -78,6 +93,7 @@ function inheritanceText(view: Mirror, takeover: Takeover, lang: Lang): string {
   if (is === "free") return messages.free;
   if (is === "forgot" || (is === "lost" && isRestart(takeover))) return messages.forgot(id, key);
   if (isRestart(takeover)) return messages.reloaded(id, key);
+  if (isLeftOver(takeover)) return is === "lost" ? messages.leftWithout(id, key) : messages.leftWith(id, key);
   if (is === "outdated") return messages.outdated(id, key);
   // A server that is promoted again has needed no copy of its own key.
   if (is === "kept" && (isOld || takeover.from === id)) return messages.carried(id, key);
@@ -115,13 +131,13 @@ export function afterTakeover(facts: LockFacts, rest: () => Headline): Headline 
   const { lang } = language;
   const takeover = lastTakeover(view);
   if (!takeover?.from || (chain !== null && chain.kind !== "failover")) return null;
-  const { to, at } = takeover;
+  const { at } = takeover;
   const { is, owner } = inheritance(view, takeover);
   if (chain === null && (view.at >= at + TAKEOVER_SHOWN || !isStillNews(facts, at, owner))) return null;
   // A key that had expired by then decided nothing.
   const wasHeld = lab.held.some((hold) => hold.from <= at && (hold.to ?? Infinity) >= at);
   const detail = wasHeld || is === "free" ? inheritanceText(view, takeover, lang) : "";
-  const event = (isRestart(takeover) ? MESSAGES[lang].restarted : MESSAGES[lang].newPrimary)(to);
+  const event = eventText(takeover, lang);
   const state = LOCK_MESSAGES[lang].space + stated({ ...rest(), isRunOn: false }, lang).title;
   return { title: event + (holderRemark(facts, at) || state), detail, event };
 }

@@ -50,6 +50,8 @@ const reachedReplicas = (facts: Known): string[] =>
 const canFailOver = (facts: Known): boolean => facts.truth.runs("s1") && reachedReplicas(facts).length > 0;
 export const wasPromoted = ({ truth }: Known, id: string): boolean =>
   truth.turns.findLast(({ server }) => server === id)?.what === "primary replicaof";
+const isLastPromoted = (facts: Known, id: string): boolean =>
+  wasPromoted(facts, id) && facts.truth.turns.findLast(({ what }) => what === "primary replicaof")?.server === id;
 /** Whether the key that a change has deleted was from one of its client's earlier attempts. */
 export function wasOld(truth: RedisTruth, change: RedisTruth["changes"][number]): boolean {
   const earlier = truth.changes.slice(0, truth.changes.indexOf(change));
@@ -219,8 +221,12 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     (facts, id) =>
       leads(facts, id) &&
       isNews(facts, id) &&
+      isLastPromoted(facts, id) &&
       facts.truth.turns.some(({ server, what }) => server !== id && what.startsWith("primary")),
   ],
+  [/(n\d) is left as the primary, without a failover/, (facts, id) => leads(facts, id) && !isLastPromoted(facts, id)],
+  [/(n\d) was left with (\w’s (?:old )?key)/, has],
+  [/The other primary had (.+), but (n\d) did not/, (facts, key, id) => lacked(facts, id, key)],
   [
     /(n\d) has restarted/,
     (facts, id) =>
