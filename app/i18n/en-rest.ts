@@ -61,13 +61,11 @@ export const enRest = {
   "note.torn-record": "{process} finds a torn record at the end of its log and drops {bytes} bytes.",
   "note.snapshot-taken": "{process} takes a snapshot up to index {index}.",
   "note.snapshot-sent": "{process} sends {to} a snapshot up to index {index}.",
-  "note.snapshot-installed": "{process} installs a snapshot up to index {index}.",
   "note.settings-changed": "The members' settings were changed.",
   "note.conf-joint":
     "{process} enters a joint configuration: it needs a majority of {outgoing} and a majority of {voters}.",
   "note.conf-joint.plain": "{process} enters a joint configuration and needs two majorities.",
   "note.conf-change-refused": "{process} refuses a membership change: {rule}.",
-  "note.transfer-started": "{process} starts to transfer leadership of term {term} to {to}.",
   "note.transfer-done": "{process} hands over to {to}.",
   "note.transfer-aborted": "{process} aborts the leadership transfer to {to}: {rule}.",
   "note.transfer-refused": "{process} refuses to transfer leadership to {to}: {rule}.",

@@ -1,6 +1,7 @@
-/** What a run's faults have cost: failed writes, times without a commit, new leaders, and waits for disks and links. */
+/** What a run's faults have cost: failed writes, times without a commit, new leaders and their causes, and waits for disks and links. */
 import type { Micros } from "../base/units.ts";
 import type { LinkEnds, ProcessId } from "../bus/command.ts";
+import type { ElectionCause } from "./election-cause.ts";
 import type { Interval } from "./spans.ts";
 
 export type WriteFate = "succeeded" | "failed" | "failed-but-applied";
@@ -48,12 +49,16 @@ export interface SlowLink extends Interval {
   readonly link: LinkEnds | null;
   readonly latencyMax: Micros;
   readonly lossPerMillion: number;
+  /** Which of the two is worse than usual. */
+  readonly isSlow: boolean;
+  readonly isLossy: boolean;
 }
 
 interface CostItems {
   readonly writes: EndedWrite;
   readonly stalls: Stall;
   readonly leaderChanges: LeaderChange;
+  readonly causes: ElectionCause;
   readonly diskWaits: DiskWait;
   readonly slowLinks: SlowLink;
 }
@@ -77,16 +82,18 @@ export const NO_COST: CostView = {
   writes: new Map(),
   stalls: new Map(),
   leaderChanges: new Map(),
+  causes: new Map(),
   diskWaits: new Map(),
   slowLinks: new Map(),
 };
 
-export function costIn({ writeCounts, writes, stalls, leaderChanges, diskWaits, slowLinks }: CostView): Cost {
+export function costIn({ writeCounts, writes, stalls, leaderChanges, causes, diskWaits, slowLinks }: CostView): Cost {
   return {
     writeCounts,
     writes: [...writes.values()],
     stalls: [...stalls.values()],
     leaderChanges: [...leaderChanges.values()],
+    causes: [...causes.values()],
     diskWaits: [...diskWaits.values()],
     slowLinks: [...slowLinks.values()],
   };

@@ -7,15 +7,14 @@ import type { CostView, DiskWait, LeaderChange, SlowLink } from "../../trace/cos
 import type { PartChange, TableChange } from "../../trace/part.ts";
 import { TrackedMap } from "../../trace/tracked-map.ts";
 import type { MemberView, Turnout } from "../../trace/view.ts";
-import type { Conditions, ConditionsView } from "./conditions.ts";
+import type { ConditionsView } from "./conditions.ts";
+import { type CauseSources, ElectionCauses, type ElectionCausesState, NO_CAUSES } from "./election-causes.ts";
 import { Intervals, type IntervalsState, NO_INTERVALS } from "./intervals.ts";
 import type { Logs } from "./logs.ts";
-import type { MemberViews } from "./members.ts";
 import type { Parts } from "./parts.ts";
 import { quorumRoundTrip } from "./round-trip.ts";
 import { updateDiskWaits, updateSlowLinks } from "./slow-spans.ts";
 import { type Leadership, NO_STALLS, Stalls, type StallsState, type StallTimes } from "./stalls.ts";
-import type { Statuses } from "./statuses.ts";
 import { turnoutOf } from "./turnout.ts";
 import { NO_WRITES, Writes, type WritesState } from "./writes.ts";
 
@@ -24,6 +23,7 @@ export interface CostsState {
   readonly openWrites: unknown;
   readonly stalls: StallsState;
   readonly leaderChanges: readonly LeaderChange[];
+  readonly causes: ElectionCausesState;
   readonly diskWaits: IntervalsState<DiskWait>;
   readonly slowLinks: IntervalsState<SlowLink>;
   readonly lastElected: ProcessId | null;
@@ -36,16 +36,14 @@ export const NO_COSTS: CostsState = {
   openWrites: null,
   stalls: NO_STALLS,
   leaderChanges: [],
+  causes: NO_CAUSES,
   diskWaits: NO_INTERVALS,
   slowLinks: NO_INTERVALS,
   lastElected: null,
   handingOver: null,
 };
 
-interface Sources {
-  readonly conditions: Conditions;
-  readonly members: MemberViews;
-  readonly statuses: Statuses;
+interface Sources extends CauseSources {
   readonly logs: Logs;
   readonly parts: Parts;
 }
@@ -66,6 +64,7 @@ const LEADERSHIP_EVENTS: ReadonlySet<AnyEvent["type"]> = new Set([
 ]);
 
 export class Costs {
+  readonly causes: ElectionCauses;
   readonly #sources: Sources;
   readonly #times: StallTimes;
   readonly #limit: number;
@@ -95,12 +94,14 @@ export class Costs {
     this.#writeTracker = sources.parts.trackWrites?.(this.#writes, state.openWrites);
     this.#stalls = new Stalls(state.stalls, this.#times, limit);
     this.#leaderChanges = new TrackedMap(state.leaderChanges);
+    this.causes = new ElectionCauses(state.causes, sources, this.#times, limit);
     this.#diskWaits = new Intervals(state.diskWaits, limit);
     this.#slowLinks = new Intervals(state.slowLinks, limit);
     this.#tables = Object.entries({
       writes: this.#writes.kept,
       stalls: this.#stalls.kept,
       leaderChanges: this.#leaderChanges,
+      causes: this.causes.kept,
       diskWaits: this.#diskWaits.kept,
       slowLinks: this.#slowLinks.kept,
     });
@@ -131,7 +132,8 @@ export class Costs {
   }
 
   /** Call after any other event of a member or of the network has updated the status. */
-  add({ id, at, process, event }: TraceEvent): void {
+  add(traced: TraceEvent): void {
+    const { id, at, process, event } = traced;
     if (event.type === "transfer-started") this.#handingOver = process;
     else if (process === this.#handingOver && (event.type === "transfer-aborted" || event.type === "role-changed"))
       this.#handingOver = null;
@@ -142,6 +144,7 @@ export class Costs {
       this.#lastElected = process;
     }
     if (LEADERSHIP_EVENTS.has(event.type) || this.#sources.conditions.view !== this.#seenConditions) this.#update(at);
+    this.causes.add(traced);
   }
 
   settle(at: Micros): void {
@@ -175,6 +178,7 @@ export class Costs {
       openWrites: this.#writeTracker?.state() ?? null,
       stalls: this.#stalls.state(),
       leaderChanges: this.#leaderChanges.all(),
+      causes: this.causes.state(),
       diskWaits: this.#diskWaits.state(),
       slowLinks: this.#slowLinks.state(),
       lastElected: this.#lastElected,
@@ -187,6 +191,7 @@ export class Costs {
     if (view !== this.#seenConditions) {
       updateDiskWaits(this.#diskWaits, view.slow.syncs, at);
       updateSlowLinks(this.#slowLinks, view, at);
+      this.causes.updateDisks(at);
       this.#seenConditions = view;
     }
     this.#counted = null;

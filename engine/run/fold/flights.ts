@@ -51,8 +51,10 @@ export class Flights {
     return this.#inFlight.get(id);
   }
 
-  land(id: MessageId): void {
-    if (this.#inFlight.take(id)?.known === true) this.#landed.push(id);
+  land(id: MessageId): FlightState | undefined {
+    const flight = this.#inFlight.take(id);
+    if (flight?.known === true) this.#landed.push(id);
+    return flight;
   }
 
   onLoss(at: Micros, id: MessageId, why: LossReason): void {
@@ -61,7 +63,7 @@ export class Flights {
     const { sentAt, event } = flight;
     const { arrivesAt } = event;
     // A message lost on arrival has finished its trip. One dropped in flight is shown as lost where it was.
-    if (why === "receiver-down" || why === "closed" || arrivesAt === null || arrivesAt <= at) return this.land(id);
+    if (why === "receiver-down" || why === "closed" || arrivesAt === null || arrivesAt <= at) return void this.land(id);
     const gone = { ...event, lost: why, arrivesAt: sentAt + 2 * (at - sentAt) + LOST_LINGERS };
     this.#change(flight, { heldAt: null, event: gone });
   }

@@ -140,6 +140,7 @@ export class Fold {
       conditions: this.#conditions,
       members: this.#members,
       statuses: this.#statuses,
+      candidacies: this.#candidacies,
       logs: this.#logs,
     };
     this.#costs = new Costs(state.costs, { ...sources, parts }, isComplete ? Number.POSITIVE_INFINITY : COSTS_KEPT);
@@ -373,17 +374,19 @@ export class Fold {
       case "sent":
         this.#messages += 1;
         this.#flights.onSend(traced, event);
+        this.#costs.causes.onSend(traced, event);
         return true;
       case "delivered":
         this.#messages += 1;
-        this.#flights.land(event.message);
+        this.#costs.causes.onArrival(this.#flights.land(event.message), traced.at);
         return true;
       case "buffered":
-        this.#flights.land(event.message);
+        this.#costs.causes.onArrival(this.#flights.land(event.message), traced.at);
         return true;
       case "lost":
         this.#messages += 1;
         this.#messageFaults?.add(traced, event.message);
+        this.#costs.causes.onLoss(this.#flights.get(event.message), event.why);
         this.#flights.onLoss(traced.at, event.message, event.why);
         return true;
       case "held":

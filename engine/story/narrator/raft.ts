@@ -1,6 +1,8 @@
 /** Elections, failovers, log repair and changes of membership. */
 import { holdAt, spansAt } from "../../trace/account.ts";
+import { causeAt } from "../../trace/election-cause.ts";
 import type { Localized } from "../story.ts";
+import { causeSentence } from "./causes.ts";
 import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
@@ -9,11 +11,12 @@ const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
   "leadership-transfer": ["The leader is transferring leadership to it.", "领导者正把领导权移交给它。"],
 };
 
-function campaign({ who, quorum, figures: { rule, waited } }: Narrated, title: Localized): Narration {
+function campaign({ who, at, account, quorum, figures: { rule, waited } }: Narrated, title: Localized): Narration {
   const [after, afterZh] =
     waited === undefined ? ["", ""] : [` after ${waited} ms without a heartbeat`, `${waited} ms 没有收到心跳，`];
   const { needs, all = 1 } = quorum ?? {};
   const text = sentences(
+    rule === "election-timeout" && causeSentence(causeAt(account.cost.causes, at, who)),
     rule === "election-timeout"
       ? [`Its election timer fired${after}.`, `${afterZh}它的选举计时器到期了。`]
       : CAMPAIGN_CAUSES[String(rule)],
@@ -141,6 +144,20 @@ export const RAFT = {
       `它从 ${from} 得知任期 ${term}，比自己的任期新。`,
     ]);
   },
+  "transfer-started": ({ name, figures: { to } }) => ({
+    title: [`${name} begins to hand over to ${to}.`, `${name} 开始把领导权移交给 ${to}。`],
+    text: [
+      "It takes no writes meanwhile. Its successor need not wait for a timer.",
+      "在此期间它不接受写入。继任者不必等计时器到期。",
+    ],
+  }),
+  "snapshot-installed": ({ name, figures: { index } }) => ({
+    title: [`${name} installs a snapshot up to index ${index}.`, `${name} 安装到索引 ${index} 为止的快照。`],
+    text: [
+      "The leader had compacted the entries that it lacked, and sent its whole state instead.",
+      "它缺少的条目已被领导者压缩，所以领导者改为发送完整的状态。",
+    ],
+  }),
   truncated: ({ name, figures: { count, index } }) => ({
     title: [`${name} drops ${count === 1 ? "an entry" : `${count} entries`}.`, `${name} 丢弃了 ${count} 个条目。`],
     text: [

@@ -122,6 +122,13 @@ export const STORE = {
       "每个键都保留当前的值。更早的 revision 不能再读取或监听。",
     ],
   }),
+  "etcd-watch-compacted": ({ nameOf, figures: { client, revision } }) => ({
+    title: [`Compaction has cancelled ${nameOf(client)}’s watch.`, `压缩取消了 ${nameOf(client)} 的监听。`],
+    text: [
+      `It needed events from before revision ${revision}, which are gone. The client must read the keys again.`,
+      `它需要 revision ${revision} 之前的事件，而这些事件已不存在。客户端必须重新读取这些键。`,
+    ],
+  }),
   "keys-changed"({ name, figures: { key, count, value, revision } }) {
     const others = Number(count) - 1;
     const more = `${others} more ${others === 1 ? "key" : "keys"}`;
@@ -142,4 +149,6 @@ export const STORE = {
 
 /** Whether the event changed keys, leases or the history, as opposed to a fault or a step of a protocol. */
 export const isAboutStore = ({ what, means }: Note): boolean =>
-  what in STORE && means === "news" && !["outside-came", "outside-reply-dropped"].includes(what);
+  what in STORE &&
+  means === "news" &&
+  !["outside-came", "outside-reply-dropped", "etcd-watch-compacted"].includes(what);

@@ -14,6 +14,7 @@ import { accountFor } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { noteText } from "../../picture/headline/note-text.ts";
 import type { Headline } from "../../picture/headline/rule.ts";
+import { costText } from "../../picture/headline/trouble.ts";
 import type { StepNote } from "../debugger/step-note.ts";
 import { ANNOUNCEMENT_MESSAGES } from "./messages.ts";
 import { hasNumber, sentencesOf } from "./sentences.ts";
@@ -129,7 +130,15 @@ function runNews(before: Moment, now: Moment, isNew: IsNew, language: Language):
     .slice(-SCENES_MAX)
     .map((scene) => titleOf(scene, now, language));
   const added = isAttended(now, now.view.at) ? headlineNews(now, scenes.at(-1)) : [];
-  return [...new Set([...events, ...added.filter(isNew)])];
+  const cost = isAttended(now, now.view.at) ? costNews(before.view, now.view, language) : [];
+  return [...new Set([...events, ...added.filter(isNew), ...cost])];
+}
+
+/** The cost has numbers that change, so it is announced once, when a stall ends. */
+function costNews(earlier: Mirror, later: Mirror, language: Language): string[] {
+  const end = [...later.cost.stalls.values()].at(-1)?.to ?? 0;
+  const cost = later.etcd !== null && end > earlier.at ? costText(later, language) : null;
+  return cost === null ? [] : [cost];
 }
 
 /** The part of the headline that says more than the scene that has come with it. */

@@ -14,7 +14,7 @@ export type HeadlineOf = (view: Mirror, language: Language, given?: Given) => He
 export function factsOf(view: Mirror, language: Language, given: Given = {}): Facts {
   const { chain = null, incident = null } = given;
   const summary = view.lab && summaryOf(view.lab, view.at, incident);
-  return { view, language, summary, chain, incident, election: electionNews(view, language) };
+  return { view, language, summary, chain, incident, election: electionNews(view, language, chain) };
 }
 
 export function firstOf<Known>([rule, ...later]: readonly Rule<Known>[], facts: Known): Headline {

@@ -6,13 +6,19 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clusterOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
 import { hasChangedLeader } from "../systems/raft/choose-chain.ts";
 import { splitVoteOf } from "../systems/raft/split-vote.ts";
+import { faultsText, inOneLine } from "./trouble.ts";
+import type { Chain } from "../model/chain.ts";
+import { isHandover } from "../systems/raft/chains.ts";
+import { causeOf } from "../systems/raft/election-cause.ts";
 import { headline } from "./cluster-status.ts";
-import { diskNews, pausedText } from "../../stage/waits/stalls.ts";
+import { diskNews } from "../../stage/waits/stalls.ts";
 
 const MESSAGES = defineMessages({
   en: {
     noLeader: "The cluster has no leader.",
     election: (id: string) => `${id} starts an election.`,
+    handover: (leader: string, id: string) => `${leader} hands over to ${id}, so no timer has to run out.`,
+    handoverStalls: "No write can commit until the handover is over.",
     elections: "Several members start elections.",
     split: (needed: number) => `A split vote: no candidate has ${needed} votes.`,
     paused: (id: string) => `The leader, ${id}, is paused.`,
@@ -34,6 +40,8 @@ const MESSAGES = defineMessages({
   zh: {
     noLeader: "集群没有领导者。",
     election: (id) => `${id} 发起选举。`,
+    handover: (leader, id) => `${leader} 把领导权移交给 ${id}，不必等计时器到期。`,
+    handoverStalls: "移交完成之前，写入无法提交。",
     elections: "多个成员同时发起选举。",
     split: (needed) => `选票分散：没有候选者得到 ${needed} 票。`,
     paused: (id) => `领导者 ${id} 已停顿。`,
@@ -63,12 +71,26 @@ export interface ElectionNews {
   readonly wonAt: Micros | null;
 }
 
+/** The steps of a handover, or of a campaign while another member still leads. */
+function challengeNews(view: Mirror, language: Language, chain: Chain | null): ElectionNews | null {
+  const candidate = chain?.kind === "election" ? chain.legs[0]?.from : undefined;
+  if (chain === null || candidate === undefined || candidate === view.status.leader) return null;
+  const { handover, handoverStalls, election } = MESSAGES[language.lang];
+  const leader = isHandover(chain.legs) ? causeOf(chain, view)?.leader : null;
+  if (leader) return { title: handover(leader, candidate), detail: handoverStalls, wonAt: null };
+  const isOpen = view.candidacies.some((one) => one.candidate === candidate && one.outcome === "open");
+  if (view.status.leader === null || !isOpen) return null;
+  return { title: election(candidate), detail: faultsText(view, language), wonAt: null };
+}
+
 /** Null on other systems than etcd, and until the first leader is gone. */
-export function electionNews(view: Mirror, language: Language): ElectionNews | null {
+export function electionNews(view: Mirror, language: Language, chain: Chain | null = null): ElectionNews | null {
   if (view.etcd === null || !everLed(view)) return null;
   const all = MESSAGES[language.lang];
   const messages = view.etcd.leases.size === 0 ? { ...all, ...all.withoutLeases } : all;
   const { status } = headline(clusterOf(view));
+  const challenge = challengeNews(view, language, chain);
+  if (challenge !== null) return challenge;
   if (status.is === "leads") {
     const wins = view.candidacies.filter(({ outcome, pre }) => outcome === "won" && !pre);
     const wonAt = wins.findLast(({ term }) => term === status.term)?.to ?? null;
@@ -76,7 +98,7 @@ export function electionNews(view: Mirror, language: Language): ElectionNews | n
     const detail = view.violation === null ? messages.restarted : messages.restartedOnly;
     return { title: messages.elected(status.leader, status.term), detail, wonAt };
   }
-  const stuck = pausedText(view, language) + messages.stuck;
+  const stuck = inOneLine([view.lab && faultsText(view, language), messages.stuck], language);
   const isStranded = status.is === "leaderPaused" && !view.status.hasQuorum;
   if (status.is.startsWith("majority") || isStranded) return { title: messages.noQuorum, detail: stuck, wonAt: null };
   const open = view.candidacies.filter(

@@ -6,6 +6,7 @@ import * as lock from "./lock-rules.ts";
 import type { Rule } from "./rule.ts";
 import { stoppedSteps } from "./step-rules.ts";
 import { harmlessLoss, strandedWrite } from "./stranded-rules.ts";
+import { faultUnderLock, stallUnderLeader } from "./trouble-rules.ts";
 
 const RULES: readonly Rule<lock.LockFacts>[] = [
   // A fault has caught a write on its way.
@@ -19,7 +20,9 @@ const RULES: readonly Rule<lock.LockFacts>[] = [
   lock.setback(),
   harmlessLoss,
   // Nothing can commit.
+  stallUnderLeader,
   slowDisk,
+  lock.costUnderLock,
   lock.twoLeaders,
   lock.electionUnderLock,
   // Something is happening, or has just happened.
@@ -28,6 +31,7 @@ const RULES: readonly Rule<lock.LockFacts>[] = [
   lock.failedAttempt,
   lock.expiredHolder,
   // The state of things.
+  faultUnderLock,
   lock.lockState,
 ];
 

@@ -14,7 +14,7 @@ import {
 } from "../../../playback/store/testing.ts";
 import { electionNews } from "./election-news.ts";
 import { headline } from "./cluster-status.ts";
-import { diskNews, majorityText, pausedText, stallNews, waitText } from "../../stage/waits/stalls.ts";
+import { diskNews, majorityText, stallNews, waitText } from "../../stage/waits/stalls.ts";
 import { stallOf, waitOf } from "../../stage/waits/waits.ts";
 
 /** Changes to a healthy cluster at 10 s, in which n1 leads. */
@@ -272,19 +272,14 @@ it.each<[Facts, string]>([
 });
 
 it.each<[Facts, string]>([
-  [{}, " | "],
-  [{ n2: CRASHED, n3: CRASHED }, " | "],
-  [{ n3: PAUSED }, "n3 is paused.  | "],
-  [{ apart: N2_ALONE }, " | The majority, n1 and n3, carries on. "],
-  [{ ...NO_LEADER, apart: N2_ALONE }, " | "],
-  [{ disks: { n1: 2_000 } }, " |  | Writes wait for a slow disk. | An fsync takes up to 2 s on n1."],
-])("the paused members, the majority and the disks (%#)", (facts, expected) => {
+  [{}, ""],
+  [{ n2: CRASHED, n3: CRASHED }, ""],
+  [{ apart: N2_ALONE }, "The majority, n1 and n3, carries on. "],
+  [{ ...NO_LEADER, apart: N2_ALONE }, ""],
+  [{ disks: { n1: 2_000 } }, " | Writes wait for a slow disk. | An fsync takes up to 2 s on n1."],
+])("the majority and the disks (%#)", (facts, expected) => {
   const view = viewOf(facts);
-  const texts = inBoth((language) => [
-    pausedText(view, language),
-    majorityText(view, language),
-    ...Object.values(diskNews(view, language) ?? {}),
-  ]);
+  const texts = inBoth((language) => [majorityText(view, language), ...Object.values(diskNews(view, language) ?? {})]);
   expect(texts).toBe(expected);
 });
 

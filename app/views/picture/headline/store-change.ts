@@ -24,6 +24,7 @@ export interface Change extends Headline {
   readonly at: Micros;
   /** It is the user's own, or more than a change of keys. */
   readonly isNotable: boolean;
+  readonly isOwn: boolean;
 }
 
 export function changeOf(note: Note, view: Mirror, etcd: EtcdView, language: Language): Change {
@@ -31,22 +32,23 @@ export function changeOf(note: Note, view: Mirror, etcd: EtcdView, language: Lan
   const quoted = { ...figures, key: shorten(String(figures["key"]), QUOTED_MAX) };
   const { title, body } = noteText({ ...note, figures: quoted }, accountFor(view), language);
   const detail = body + notifiedText(revisionMadeBy(note), etcd, language);
-  return { title, detail, at, isNotable: what !== "keys-changed" || isTerminal(etcd, process) };
+  const isOwn = isTerminal(etcd, process);
+  return { title, detail, at, isNotable: what !== "keys-changed" || isOwn, isOwn };
 }
 
-/** The latest command of any terminal. A line of several commands is as new as its last request. */
+/** The latest command that has ended in any terminal. A line of several commands is as new as its last request. */
 export function commandNews(etcd: EtcdView, { lang }: Language): Change | null {
   const messages = STORE_NEWS[lang];
   const news = terminalsOf(etcd).flatMap(({ id, command, busy, isOpen }): Change | [] => {
-    if (command === undefined || isOpen) return [];
+    if (command === undefined || isOpen || busy) return [];
     const request = [...etcd.requests.values()].findLast(({ client }) => client === id);
-    const say = busy ? messages.running : command.hasFailed ? messages.failed : messages.ran;
+    const say = command.hasFailed ? messages.failed : messages.ran;
     return {
       title: say(nameOf({ etcd }, id), escaped(shorten(command.text, REQUEST_QUOTED_MAX))),
-      detail: messages.idle(etcd.revision),
+      detail: "",
       at: Math.max(command.at, request?.sentAt ?? 0),
-      // The queue says more about a command that waits in it.
-      isNotable: !busy,
+      isNotable: true,
+      isOwn: true,
     };
   });
   return news.sort((a, b) => a.at - b.at).at(-1) ?? null;

@@ -5,26 +5,36 @@ import type { Rule } from "./rule.ts";
 import { isStuck, stoppedSteps } from "./step-rules.ts";
 import { aboutSteps } from "./store-steps.ts";
 import * as store from "./store-rules.ts";
+import * as trouble from "./store-trouble-rules.ts";
+import { stallUnderLeader } from "./trouble-rules.ts";
 
 const RULES: readonly Rule<store.StoreFacts>[] = [
   // This only replaces the detail.
   stoppedSteps,
+  trouble.lateWriteInSteps,
   // The steps are moving, or are over.
   (facts) => (isStuck(facts.chain) ? null : aboutSteps(facts)),
   // Nothing can commit, or the steps are stuck.
+  stallUnderLeader,
   slowDisk,
-  ({ election }) => (election?.wonAt === null ? election : null),
+  trouble.leaderless,
   store.refusedMember,
   store.stalledTerminal,
   aboutSteps,
   // Something has just happened.
   store.failedComparison,
+  trouble.rareEvent,
+  trouble.freshOutcome,
+  trouble.lateWrite,
   store.newLeaderOfStore,
   store.freshChange,
-  // The state of things.
+  // The state of things. Trouble comes before routine.
+  trouble.memberFault,
+  trouble.pastIncident,
   store.terminalQueue,
   store.comingExpiry,
   store.lastEvent,
+  trouble.healthyCluster,
 ];
 
 /** These also apply before there is a store. */

@@ -90,12 +90,11 @@ export function comingExpiry({ view, language }: StoreFacts): Headline | null {
 }
 
 /** The later of the last change and the last election, however long ago, unless the user has done something since. */
-export function lastEvent(facts: StoreFacts): Headline {
-  const { view, etcd, language, election } = facts;
-  const { idle, idleDetail } = STORE_NEWS[language.lang];
+export function lastEvent(facts: StoreFacts): Headline | null {
+  const { view, election } = facts;
   const change = changeSinceElection(facts);
   const isOld = lastActionAt(view) > (change?.at ?? election?.wonAt ?? 0);
-  return (isOld ? null : (change ?? election)) ?? { title: idle(etcd.revision), detail: idleDetail };
+  return isOld ? null : (change ?? election);
 }
 
 const changeSinceElection = ({ change, election }: StoreFacts): Change | null =>

@@ -61,5 +61,8 @@ function aboutRequest({ view, language }: StoreFacts, chain: Chain, request: Req
   if (entry?.counts !== undefined && entry.revision === null)
     return { title, detail: request.error ?? messages.noRevision, isReason: true };
   if (step?.state === "failed") return { title, detail: request.error ?? detail, isReason: request.error !== null };
+  // The steps go on under a new leader, although nothing is sent again.
+  if (step !== undefined && request.sentAt < view.status.since)
+    return { title: messages.unanswered(who, what), detail };
   return { title: (step === undefined ? messages.answered : messages.sends)(who, what, request.member), detail };
 }

@@ -22,7 +22,8 @@ export type StepName =
   | "consults"
   | "confirms"
   | "answers"
-  /** An election. */
+  /** An election. Raft's own picture tells the timer in `silence`, and so has a further step for the cause. */
+  | "cause"
   | "silence"
   | "timer"
   | "campaigns"

@@ -49,7 +49,6 @@ const MESSAGES = defineMessages({
     carriesOn: (ids: string) => `The majority, ${ids}, carries on. `,
     slowDisk: "Writes wait for a slow disk.",
     fsync: (time: string, ids: string) => `An fsync takes up to ${time} on ${ids}.`,
-    paused: (ids: string, count: number) => `${ids} ${count === 1 ? "is" : "are"} paused. `,
   },
   zh: {
     requests: { unlock: "解锁请求", put: "写入", read: "读取", other: "请求" },
@@ -83,7 +82,6 @@ const MESSAGES = defineMessages({
     carriesOn: (ids) => `多数派（${ids}）继续工作。`,
     slowDisk: "写入在等待慢磁盘。",
     fsync: (time, ids) => `${ids} 上的一次 fsync 最长需要 ${time}。`,
-    paused: (ids) => `${ids} 已停顿。`,
   },
 });
 
@@ -156,12 +154,6 @@ export function diskNews(view: Mirror, language: Language): { title: string; det
   const disks = busyDisks(view);
   const longest = formatSpan(language, Math.max(...disks.map(({ takes }) => takes)));
   return { title: messages.slowDisk, detail: messages.fsync(longest, language.list(disks.map(({ id }) => id))) };
-}
-
-/** A paused member looks connected, so a missing quorum needs this sentence before it. Empty if none is paused. */
-export function pausedText(view: Mirror, { lang, list }: Language): string {
-  const paused = view.memberIds.filter((id) => livenessOf(id)(view) === "paused");
-  return paused.length === 0 ? "" : MESSAGES[lang].paused(list(paused), paused.length);
 }
 
 /** Names the side of a partition that can still commit. Empty if there is no partition, or no such side. */

@@ -4,9 +4,12 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, hasArrived, isCommitted, isQuiet, ofKind, type StepName, stepsOf } from "../../model/chain.ts";
 import { splitVoteOf } from "./split-vote.ts";
 
+export const isHandover = ([first]: readonly Leg[]): boolean =>
+  first?.cause?.is === "campaign" && first.cause.isTransfer;
+
 /** @param legs one campaign's, or none while every timer still runs */
 export function electionChain(view: Mirror, legs: readonly Leg[]): Chain {
-  const { at, status, candidacies, settings } = view;
+  const { at, status, candidacies } = view;
   const [first] = legs;
   const requests = ofKind(legs, "vote-request");
   const noOp = ofKind(legs, "propose")[0]?.entry;
@@ -19,10 +22,7 @@ export function electionChain(view: Mirror, legs: readonly Leg[]): Chain {
     ["votes", hasWon],
     ["leads", isCommitted(entry)],
   ];
-  // A leader that hands over is never silent. Without pre-votes, the timer and the request are one instant.
-  const isTransfer = first?.cause?.is === "campaign" && first.cause.isTransfer;
-  const hasPreVote = first === undefined ? settings.preVote : first.kind === "pre-vote-request";
-  const steps = progress.filter(([name]) => (name === "silence" ? !isTransfer : name !== "timer" || hasPreVote));
+  const steps = progress.filter(([name]) => name !== "timer" || !isHandover(legs));
   const round = candidacies.findLast(({ candidate }) => candidate === first?.from);
   const hasFailed = hasWon ? entry?.stage === "lost" : status.leader === null && round?.outcome === "lost";
   const isSplit = splitVoteOf(view) !== null;

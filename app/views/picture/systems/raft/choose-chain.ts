@@ -1,5 +1,12 @@
 /** Chooses the one cause that the picture explains at a moment, where the servers keep a Raft log. */
-import { byChain, CANDIDACIES_KEPT, isDown, type Leg, type Micros } from "../../../../../engine/index.ts";
+import {
+  byChain,
+  CANDIDACIES_KEPT,
+  isDown,
+  type Leg,
+  type Micros,
+  STEADY_WRITER,
+} from "../../../../../engine/index.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
 import { votersIn } from "../../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../../shared/view/last-action.ts";
@@ -9,6 +16,7 @@ import {
   currentStep,
   hasArrived,
   isPending,
+  isQuiet,
   lastMove,
   LINGERS,
   ofKind,
@@ -34,6 +42,7 @@ const RULES: readonly ((causes: Causes) => Chain | null | undefined)[] = [
   justCutOff,
   // Nothing commits until an election is over.
   openElection,
+  challengeInStall,
   endingElection,
   // Something is happening.
   goingCommand,
@@ -62,11 +71,16 @@ function causesOf(view: Mirror, { writeOf, isNotable, typed }: StoreCauses): Cau
   const causedBy = (...causes: string[]): Leg[][] => all.filter(([first]) => causes.includes(first?.cause?.is ?? ""));
   const campaigns = causedBy("campaign");
   const won = campaigns.findLast((legs) => ofKind(legs, "propose")[0]?.from === view.status.leader);
-  const writes = causedBy("write", "expiry", "membership").map(writeOf);
+  // The steady writer only measures an outage, and its ten writes a second would hide every other cause.
+  const writes = causedBy("write", "expiry", "membership")
+    .filter(([first]) => first?.from !== STEADY_WRITER)
+    .map(writeOf);
   const notable = [
     ...(won && (view.register !== null || hasChangedLeader(view)) ? [electionChain(view, won)] : []),
     ...writes.filter(isNotable),
-    ...causedBy("catch-up").map((legs) => catchUpChain(view, legs)),
+    ...causedBy("catch-up")
+      .filter(([first]) => view.membership.every(({ id, isStarted }) => id !== first?.to || isStarted))
+      .map((legs) => catchUpChain(view, legs)),
   ];
   return { view, campaigns, typed, writes, notable };
 }
@@ -91,6 +105,16 @@ function openElection({ view, campaigns }: Causes): Chain | null {
     view,
     leadingCampaign(campaigns.filter((legs) => lastMove(legs) >= since && !isOutdated(legs, view))),
   );
+}
+
+/** A leader that waits for its disk or hands over keeps its status until a majority has a higher term. */
+function challengeInStall({ view, campaigns }: Causes): Chain | null {
+  const stall = [...view.cost.stalls.values()].at(-1);
+  if (view.status.leader === null || stall?.to !== null) return null;
+  const since = Math.max(stall.from, view.status.since);
+  const legs = leadingCampaign(campaigns.filter(([first]) => (first?.start ?? 0) >= since));
+  const isOpen = view.candidacies.some(({ candidate, outcome }) => candidate === legs[0]?.from && outcome === "open");
+  return isOpen && !isQuiet(legs, view) ? electionChain(view, legs) : null;
 }
 
 function endingElection({ view, notable }: Causes): Chain | undefined {

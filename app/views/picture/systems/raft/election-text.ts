@@ -1,15 +1,16 @@
 /** Words an election's steps. A step that has not happened names no winner. */
-import { linkKey, type ProcessId } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, type ChainStep, ofKind } from "../../model/chain.ts";
+import { causeOf, causeText } from "./election-cause.ts";
 import { rivalsIn } from "./split-vote.ts";
 
 export const ELECTION_MESSAGES = defineMessages({
   en: {
-    silence: "heartbeats stop",
-    unanswered: (id: string) => `${id} loses its quorum`,
+    noLeader: "no leader has a quorum",
+    silence: (id: string) => `${id} hears no leader`,
+    asked: (id: string) => `${id} is told to time out`,
     timer: (id: string | null) => `${id === null ? "a" : `${id}’s`} timer runs out`,
     timerFailed: (id: string) => `${id}’s pre-vote finds no majority`,
     campaigns: (id: string | null) => `${id ?? "a candidate"} asks for votes`,
@@ -22,8 +23,9 @@ export const ELECTION_MESSAGES = defineMessages({
     leads: (id: string | null) => `${id ?? "it"} leads, and commits a no-op`,
   },
   zh: {
-    silence: "心跳停止",
-    unanswered: (id) => `${id} 失去多数派`,
+    noLeader: "没有领导者拥有多数派",
+    silence: (id) => `${id} 收不到领导者的消息`,
+    asked: (id) => `${id} 被要求立即超时`,
     timer: (id) => (id === null ? "某个计时器到期" : `${id} 的计时器到期`),
     timerFailed: (id) => `${id} 的预投票没有得到多数`,
     campaigns: (id) => (id === null ? "候选者请求投票" : `${id} 请求投票`),
@@ -53,8 +55,8 @@ export function electionText(
   const isInVain = state === "failed" || state === "stuck";
   switch (name) {
     case "silence": {
-      const unanswered = unansweredLeader(view);
-      return unanswered === undefined ? messages.silence : messages.unanswered(unanswered);
+      const known = causeOf({ legs }, view)?.is === "asked" ? messages.asked : messages.silence;
+      return causeText({ legs }, view, lang) ?? (first === undefined ? messages.noLeader : known(first.from));
     }
     case "timer":
       if (rivals.length > 1) return messages.timers(rivals.length);
@@ -66,11 +68,4 @@ export function electionText(
     default:
       return state === "now" ? messages.leadsNow(candidate) : messages.leads(candidate);
   }
-}
-
-/** A leader whose heartbeats still arrive everywhere, although it gets too few answers. */
-function unansweredLeader({ members, memberIds, cuts, status }: Mirror): ProcessId | undefined {
-  if (status.leader !== null) return undefined;
-  const leaders = [...members.values()].filter(({ role, liveness }) => role === "leader" && liveness === "running");
-  return leaders.find(({ id }) => memberIds.every((other) => !cuts.has(linkKey({ from: id, to: other }))))?.id;
 }

@@ -14,8 +14,9 @@ import { lacksQuorum, votersIn } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, currentStep, isCommitted, isQuiet, ofKind, type StepState } from "../../model/chain.ts";
 import { legsOf } from "../../model/hops.ts";
-import { electionChain } from "../raft/chains.ts";
+import { electionChain, isHandover } from "../raft/chains.ts";
 import { chooseChain } from "../raft/choose-chain.ts";
+import { causeText } from "../raft/election-cause.ts";
 import { loggedReadChain } from "../raft/read-chain.ts";
 import { loggedWriteChain } from "../raft/write-chain.ts";
 
@@ -25,6 +26,21 @@ const REQUEST_LINGERS: Micros = 4 * SECOND;
 export const entryNamed = ({ register }: Mirror, id = ""): RegisterEntry | undefined => register?.entries.get(id);
 
 export function registerChain(view: Mirror): Chain | null {
+  const chain = chosenChain(view);
+  return chain?.kind === "election" ? { ...chain, steps: electionSteps(chain, view) } : chain;
+}
+
+/** Without pre-votes, the timer and the request are one instant. The first election has no cause but its timer. */
+function electionSteps(chain: Chain, view: Mirror): Chain["steps"] {
+  const [first] = chain.legs;
+  const hasPreVote = first === undefined ? view.settings.preVote : first.kind === "pre-vote-request";
+  const steps = chain.steps.filter(({ name }) =>
+    name === "timer" ? hasPreVote : name !== "silence" || !isHandover(chain.legs),
+  );
+  return causeText(chain, view, "en") === null ? steps : [{ name: "cause", state: "done" }, ...steps];
+}
+
+function chosenChain(view: Mirror): Chain | null {
   if (view.violation !== null) return null;
   const all = byChain(legsOf(view));
   const request = requestChain(view, all);

@@ -23,12 +23,12 @@ export function registerSteps(chain: Chain, view: Mirror, language: Language): S
   return chain.steps.map((step) => ({ ...step, text: textOf(step, chain, view, language) }));
 }
 
-/** The first election follows no heartbeats, and neither does "Time out now". So the steps begin with the timer. */
 function campaignText(step: ChainStep, chain: Chain, whole: Mirror, language: Language): string {
   const { name, state } = step;
   const view = { ...whole, candidacies: rivalsOf(chain, whole) };
   const messages = REGISTER_MESSAGES[language.lang];
   const isInVain = state === "stuck" || state === "failed";
+  if (name === "cause") return electionText({ name: "silence", state }, chain, view, language);
   if (name === "silence") return electionText({ name: "timer", state }, chain, view, language);
   if (name === "timer" && !isInVain) return messages.preVotes(chain.legs[0]?.from ?? null);
   if (name === "campaigns" && state === "to-come" && chain.steps.some((one) => one.name === "timer"))

@@ -1,0 +1,109 @@
+/** The words for what is wrong with the servers, and for what that has cost. */
+import {
+  causeSentence,
+  costLine,
+  faultIntervals,
+  faultSentence,
+  faultsAt,
+  type Incident,
+  incidentAt,
+  PAST,
+  PRESENT,
+  roughTime,
+} from "../../../../engine/api/incidents.ts";
+import { type Micros, nameIn, type ProcessId } from "../../../../engine/index.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { defineMessages, inLang } from "../../../i18n/messages.ts";
+import { memoized } from "../../../shared/memoized.ts";
+import { accountFor, livenessOf } from "../../../shared/view/facts.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
+
+const MESSAGES = defineMessages({
+  en: {
+    nowLeads: (id: string) => `${id} now leads.`,
+    leadsAgain: (id: string) => `${id} leads again.`,
+    slowDisk: (id: string, time: string) => `${id}’s disk takes up to ${time} for an fsync.`,
+    unstarted: (id: string) => `${id} is a member, but has not started.`,
+  },
+  zh: {
+    nowLeads: (id) => `现在 ${id} 是领导者。`,
+    leadsAgain: (id) => `${id} 再次成为领导者。`,
+    slowDisk: (id, time) => `${id} 的磁盘每次 fsync 最多需要 ${time}。`,
+    unstarted: (id) => `${id} 已是成员，但还没有启动。`,
+  },
+});
+
+/** A title has room for this many faults. The picture marks all of them. */
+const FAULTS_NAMED = 2;
+
+export const incidentOf: (view: Mirror) => Incident | null = memoized((view) => incidentAt(accountFor(view), view.at));
+
+export const isStalled = ({ cost }: Mirror): boolean => [...cost.stalls.values()].at(-1)?.to === null;
+
+export const inOneLine = (sentences: readonly (string | null | undefined | false)[], { lang }: Language): string =>
+  sentences.filter(Boolean).join(lang === "en" ? " " : "");
+
+function startedMembers({ memberIds, membership }: Mirror): ProcessId[] {
+  return memberIds.filter((id) => membership.every((one) => one.id !== id || (one.is !== "removed" && one.isStarted)));
+}
+
+/** Empty if no member or link has a fault. */
+export function faultsText(view: Mirror, language: Language): string {
+  const { lang } = language;
+  const faults = faultsAt(accountFor(view), view.at, startedMembers(view));
+  const unstarted = view.membership.filter(({ is, isStarted }) => is === "voter" && !isStarted);
+  const sentences = [
+    ...faults.flatMap((fault) =>
+      fault.is === "disk" && !isStalled(view) ? [] : inLang(faultSentence(fault, PRESENT), lang),
+    ),
+    // Its waits come and go with the writes, so a slow disk is named by its fsync's time until it stalls the cluster.
+    ...view.slow.disks.flatMap(({ id, takes }) =>
+      livenessOf(id)(view) === "running" && !isStalled(view)
+        ? MESSAGES[lang].slowDisk(id, inLang(roughTime(takes), lang))
+        : [],
+    ),
+    ...unstarted.map(({ id }) => MESSAGES[lang].unstarted(id)),
+  ];
+  return inOneLine(sentences.slice(0, FAULTS_NAMED), language);
+}
+
+/** The faults at the end of the last stall, or else just before the last of them was repaired. */
+function pastFaultsText(view: Mirror, { stalls, from }: Incident, language: Language): string {
+  const account = accountFor(view);
+  const stall = stalls.at(-1);
+  const repairs = faultIntervals(account).flatMap(({ to }) => (to !== null && to > (stall?.from ?? from) ? to : []));
+  const at = stall ? Math.min(stall.to ?? view.at, ...repairs) : Math.max(from, ...repairs);
+  const faults = faultsAt(account, at - 1, account.servers).slice(0, FAULTS_NAMED);
+  return inOneLine(
+    faults.map((fault) => inLang(faultSentence(fault, PAST), language.lang)),
+    language,
+  );
+}
+
+/** What went wrong, and who leads as a result. Empty if neither is known. */
+export function outcomeText(view: Mirror, incident: Incident, language: Language): string {
+  const { nowLeads, leadsAgain } = MESSAGES[language.lang];
+  const change = incident.leaderChanges.at(-1);
+  // A later stall has a cause of its own.
+  const isLatest = change !== undefined && change.at >= (incident.stalls.at(-1)?.from ?? 0);
+  const cause = isLatest ? causeSentence(incident.cause) : null;
+  const result =
+    isLatest &&
+    change.process === view.status.leader &&
+    (change.before === change.process ? leadsAgain : nowLeads)(change.process);
+  const what = cause ? inLang(cause, language.lang) : pastFaultsText(view, incident, language);
+  return inOneLine([what, result], language);
+}
+
+/** Null if the latest incident has cost nothing. */
+export function costText(view: Mirror, { lang }: Language): string | null {
+  const incident = incidentOf(view);
+  const line = incident && costLine(incident, (client) => nameIn(accountFor(view), client));
+  return line && inLang(line, lang);
+}
+
+/** When the incident's last stall ended, or its last leader was elected. Null during a stall, and if it had neither. */
+export function recoveredAt({ stalls, leaderChanges }: Incident): Micros | null {
+  const at = Math.max(stalls.at(-1)?.to ?? -1, leaderChanges.at(-1)?.at ?? -1);
+  return at < 0 || stalls.at(-1)?.to === null ? null : at;
+}

@@ -1,0 +1,24 @@
+/** Finds the cause of the election whose steps are shown, and words it as their first. */
+import { causeAt, causeWords, type ElectionCause, PAST, PRESENT } from "../../../../../engine/api/incidents.ts";
+import type { Lang } from "../../../../i18n/lang.ts";
+import { defineMessages, inLang } from "../../../../i18n/messages.ts";
+import type { Mirror } from "../../../../shared/view/mirror.ts";
+import type { Chain } from "../../model/chain.ts";
+
+const MESSAGES = defineMessages({ en: { lateVotes: "votes come back too late" }, zh: { lateVotes: "选票回来得太晚" } });
+
+export function causeOf({ legs: [first] }: Pick<Chain, "legs">, { cost, status }: Mirror): ElectionCause | undefined {
+  if (first !== undefined) return causeAt(cost.causes.values(), first.start, first.from);
+  return [...cost.causes.values()].findLast(({ candidate, at }) => candidate === null && at >= status.since);
+}
+
+/** Null if no cause is certain. */
+export function causeText(chain: Pick<Chain, "legs">, view: Mirror, lang: Lang): string | null {
+  const cause = causeOf(chain, view);
+  if (cause === undefined) return null;
+  if (cause.hasLateVotes && cause.is === "silence") return MESSAGES[lang].lateVotes;
+  // "n1 is down" would be false once n1 has restarted.
+  const since = cause.obstacles[0]?.at ?? Infinity;
+  const words = causeWords(cause, view.notes.some(({ means, at }) => means === "fault" && at > since) ? PAST : PRESENT);
+  return words && inLang(words, lang);
+}

@@ -1,0 +1,101 @@
+/** An incident is a series of faults and stalls of the servers, with what it has cost. It is derived from the account. */
+import { type Micros, SECOND } from "../base/units.ts";
+import type { ProcessId } from "../bus/command.ts";
+import type { Account } from "./account.ts";
+import { COSTS_KEPT, type LeaderChange, type Stall } from "./cost.ts";
+import { causeAt, type ElectionCause } from "./election-cause.ts";
+import { covers, type Interval, type SpanKind } from "./spans.ts";
+
+export interface LockOutcome {
+  /** `assigned`: the servers kept it for a client that no longer used it. */
+  readonly is: "kept" | "assigned" | "lost";
+  readonly client: ProcessId;
+}
+
+export interface Incident extends Interval {
+  readonly stalls: readonly Stall[];
+  /** Their total length so far. */
+  readonly stalledFor: Micros;
+  /** The writes that were sent and have failed, and how many of those were applied all the same. */
+  readonly failed: number;
+  readonly applied: number;
+  /** Whether a write that a stall held up has succeeded. Without one, the absence of failures says nothing. */
+  readonly hasDelayedWrite: boolean;
+  readonly leaderChanges: readonly LeaderChange[];
+  /** That of the last leader's campaign. */
+  readonly cause: ElectionCause | undefined;
+  /** Null if nobody had the lock when the last stall began, or if its holder gave it up during that stall. */
+  readonly lock: LockOutcome | null;
+  /** A live run has dropped some of its items, so the counts are lower bounds. */
+  readonly isPartial: boolean;
+}
+
+/** Faults and stalls with less than this between them are one incident. */
+export const INCIDENT_PAUSE: Micros = 8 * SECOND;
+
+const FAULT_SPANS: ReadonlySet<SpanKind> = new Set(["down", "paused", "cut"]);
+
+/** The times in which a server, or a link between two servers, had a fault. */
+export function faultIntervals({ servers, spans, cost }: Account): Interval[] {
+  const joinsServers = (...ends: (ProcessId | undefined)[]): boolean =>
+    ends.every((id) => id === undefined || servers.includes(id));
+  return [
+    ...spans.filter(({ kind, process, other }) => FAULT_SPANS.has(kind) && joinsServers(process, other)),
+    ...cost.slowLinks.filter(({ link }) => joinsServers(link?.from, link?.to)),
+    ...cost.diskWaits,
+  ];
+}
+
+/** The latest incident, as it stands at that time. Null if there has been none. */
+export function incidentAt(account: Account, at: Micros): Incident | null {
+  const { cost } = account;
+  const span = lastSeries([...faultIntervals(account), ...cost.stalls], at);
+  if (span === null) return null;
+  const isWithin = (time: Micros): boolean => span.from <= time && time <= Math.min(at, span.to ?? at);
+  const stalls = cost.stalls.filter(({ from }) => isWithin(from));
+  const ended = cost.writes.filter((write) => span.from <= write.at && write.at <= at && write.member !== null);
+  const failed = ended.filter(({ fate, askedAt }) => fate !== "succeeded" && askedAt <= (span.to ?? at));
+  const leaderChanges = cost.leaderChanges.filter((change) => isWithin(change.at));
+  const winner = leaderChanges.at(-1);
+  return {
+    ...span,
+    stalls,
+    stalledFor: stalls.reduce((sum, { from, to }) => sum + Math.min(at, to ?? at) - from, 0),
+    failed: failed.length,
+    applied: failed.filter(({ fate }) => fate === "failed-but-applied").length,
+    hasDelayedWrite: ended.some((write) =>
+      stalls.some(({ from, to }) => write.askedAt < (to ?? at) && from < write.at),
+    ),
+    leaderChanges,
+    cause: winner && causeAt(cost.causes, winner.at, winner.process),
+    lock: lockOutcome(account, stalls, at),
+    isPartial: Math.max(failed.length, stalls.length, leaderChanges.length) >= COSTS_KEPT - 1,
+  };
+}
+
+function lastSeries(intervals: readonly Interval[], at: Micros): Interval | null {
+  let [from, reached] = [0, -Infinity];
+  for (const one of intervals.filter((each) => each.from <= at).sort((a, b) => a.from - b.from)) {
+    if (one.from - reached >= INCIDENT_PAUSE) ({ from } = one);
+    reached = Math.max(reached, one.to ?? Infinity);
+  }
+  return reached < 0 ? null : { from, to: reached > at ? null : reached };
+}
+
+function lockOutcome(
+  { subject, holds, spans, isHolderUnknown }: Account,
+  stalls: readonly Stall[],
+  at: Micros,
+): LockOutcome | null {
+  const stall = stalls.at(-1);
+  if (subject !== "lock" || isHolderUnknown || stall === undefined) return null;
+  const hold = holds.findLast((one) => !one.isLease && covers(one, stall.from));
+  if (hold?.client == null) return null;
+  const { client, to, ending } = hold;
+  if (to !== null && to <= at && ending !== "released") return { is: "lost", client };
+  // The last instant of the stall, because the commit that ends it may be that of an unlock.
+  const end = Math.min(at, (stall.to ?? Infinity) - 1);
+  if (!covers(hold, end)) return null;
+  const believes = spans.some((span) => span.kind === "holder" && span.process === client && covers(span, end));
+  return { is: believes ? "kept" : "assigned", client };
+}
