@@ -4,6 +4,7 @@ import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { diskNews } from "../../stage/waits/stalls.ts";
 import { electionNews } from "./election-news.ts";
+import { outageOf } from "./outage.ts";
 import type { Facts, Headline, Rule } from "./rule.ts";
 import { summaryOf } from "./summary.ts";
 
@@ -13,7 +14,7 @@ export type HeadlineOf = (view: Mirror, language: Language, given?: Given) => He
 
 export function factsOf(view: Mirror, language: Language, given: Given = {}): Facts {
   const { chain = null, incident = null } = given;
-  const summary = view.lab && summaryOf(view.lab, view.at, incident);
+  const summary = view.lab && { ...summaryOf(view.lab, view.at, incident), outage: outageOf(view) };
   return { view, language, summary, chain, incident, election: electionNews(view, language) };
 }
 

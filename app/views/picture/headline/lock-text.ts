@@ -2,7 +2,8 @@
 import { clientName, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { NAMED_MAX } from "../../stage/lock/card-model.ts";
-import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
+import { LOCK_MESSAGES, type LockMessages } from "../../stage/lock/messages.ts";
+import type { Outage } from "./outage.ts";
 import type { LockSummary } from "./summary.ts";
 
 type Text = readonly [title: string, detail: string];
@@ -36,7 +37,7 @@ export function stateText(language: Language, summary: LockSummary): Text {
 export const wentWrong = ({ overlap, staleWriter, miscount }: LockSummary): boolean =>
   overlap !== null || staleWriter !== null || miscount !== null;
 
-function verdictText({ lang, find }: Language, { verdict, awaited, isTokenAwaited, lab }: LockSummary): string {
+function verdictText({ lang, find }: Language, { verdict, awaited, isTokenAwaited, lab, outage }: LockSummary): string {
   const messages = LOCK_MESSAGES[lang];
   if (verdict.is === "unaware" && awaited > 0) return messages.verdictInWait(clientName(verdict.id), awaited);
   if (verdict.is === "unaware" && isTokenAwaited) return messages.verdictAwaitsToken(clientName(verdict.id));
@@ -44,7 +45,7 @@ function verdictText({ lang, find }: Language, { verdict, awaited, isTokenAwaite
     case "overlap":
       return messages.verdict.overlap(verdict.believers.map(clientName));
     case "free":
-      return find(`lock.none.${lab}`) ?? messages.verdict.free;
+      return find(`lock.none.${lab}`) ?? (outage ? messages.verdictUnavailable : messages.verdict.free);
     case "over":
     case "foreign":
       return messages.verdict[verdict.is];
@@ -60,6 +61,7 @@ function detailText({ find, seconds, lang }: Language, summary: LockSummary): st
   if (verdict.is === "stale-holder") return verdict.isGranted ? messages.grantedToOther : messages.grantedToNobody;
   // A program that uses no lock has no waiters.
   if (verdict.is === "free" && find(`lock.none.${lab}`) !== null) return "";
+  if (verdict.is === "free" && summary.outage) return outageText(summary.outage, messages);
   if (verdict.is !== "over") {
     if (waiters.length === 0) return messages.verdictUnwanted;
     return waiters.length > NAMED_MAX
@@ -73,4 +75,9 @@ function detailText({ find, seconds, lang }: Language, summary: LockSummary): st
   const { lostUpdates } = messages;
   const damage = lost > 0 ? lostUpdates(lost) : refused > 0 ? messages.refusedWrites(refused) : messages.noDamage;
   return messages.wentWrongDetail(first, second, span, damage);
+}
+
+function outageText(outage: Outage, { outages }: LockMessages): string {
+  if (outage.is === "onlyServer") return outages.onlyServer(outage.isPaused);
+  return outage.is === "minority" ? outages.minority(outage.running, outage.all) : outages[outage.is];
 }

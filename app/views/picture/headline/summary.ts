@@ -8,6 +8,7 @@ import {
   updatesLost,
 } from "../../../../engine/index.ts";
 import { awaitsToken, isInWait, type LockVerdict, verdictOf, waitersOf } from "../../../shared/view/lock-facts.ts";
+import type { Outage } from "./outage.ts";
 
 export interface LockSummary {
   readonly verdict: LockVerdict;
@@ -33,6 +34,8 @@ export interface LockSummary {
   /** The first write of a user's program that did not add one to the counter. */
   readonly miscount: { readonly client: ProcessId; readonly wrote: number; readonly before: number } | null;
   readonly lab: string;
+  /** Why the servers can grant the lock to no client. */
+  readonly outage?: Outage | null;
 }
 
 /** In a run without an end, damage leaves the headline after this long. */

@@ -173,6 +173,15 @@ const EN = {
     over: "The clients’ work is over",
     "stale-holder": (id: string) => `${id} thinks it holds the lock, but does not`,
   },
+  verdictUnavailable: "No client can take the lock",
+  outages: {
+    onlyServer: (isPaused: boolean) => `The only server is ${isPaused ? "paused" : "down"}.`,
+    minority: (running: number, all: number) =>
+      `It needs a majority of the ${all} servers, and ${running || "none"} ${running > 1 ? "are" : "is"} running.`,
+    noPrimary: "No primary is running.",
+    unreachable: "No client reaches a server that can grant it.",
+    majorityUnreachable: "No client reaches a majority of the servers.",
+  },
   verdictAwaitsToken: (id: string) => `${id} holds the lock, and waits for its token`,
   verdictInWait: (id: string, count: number) =>
     `${id} has the key, and waits for ${count === 1 ? "a replica" : `${count} replicas`} to confirm it`,
@@ -341,6 +350,15 @@ const ZH: typeof EN = {
     paused: (id) => `${id} 持有锁，但已停顿`,
     over: "客户端的工作都已结束",
     "stale-holder": (id) => `${id} 以为自己持有锁，其实没有`,
+  },
+  verdictUnavailable: "没有客户端能拿到锁",
+  outages: {
+    onlyServer: (isPaused) => `唯一的服务器已${isPaused ? "停顿" : "宕机"}。`,
+    minority: (running, all) =>
+      `加锁需要 ${all} 台服务器中的多数派，但${running === 0 ? "没有一台" : `只有 ${running} 台`}在运行。`,
+    noPrimary: "没有正在运行的主节点。",
+    unreachable: "没有客户端连得上能授予锁的服务器。",
+    majorityUnreachable: "没有客户端连得上多数服务器。",
   },
   verdictAwaitsToken: (id) => `${id} 持有锁，正在等 token`,
   verdictInWait: (id, count) => `${id} 已写入键，正等 ${count} 个副本确认`,
