@@ -4,8 +4,9 @@ import { defineMessages } from "../../../i18n/messages.ts";
 export const TOOL_MESSAGES = defineMessages({
   en: {
     summaryNone: "No message is in flight.",
-    summary: (count: number, list: string) =>
-      count === 1 ? `1 message in flight: ${list}.` : `${count} messages in flight: ${list}.`,
+    summary: (count: number, state: string, list: string) =>
+      `${count} ${count === 1 ? "message" : "messages"} ${state}: ${list}.`,
+    summaryStates: { moving: "in flight", blocked: "waiting at a cut link", held: "held back", lost: "lost" },
     summaryItem: (kind: string, from: string, to: string) => `${kind} ${from} to ${to}`,
     summaryMore: (list: string, more: number) => `${list} and ${more} more`,
     diskSlow: "Slow down its disk",
@@ -41,7 +42,8 @@ export const TOOL_MESSAGES = defineMessages({
   },
   zh: {
     summaryNone: "没有传输中的消息。",
-    summary: (count, list) => `${count} 条消息传输中：${list}。`,
+    summary: (count, state, list) => `${count} 条消息${state}：${list}。`,
+    summaryStates: { moving: "传输中", blocked: "因链路被切断而等待", held: "被扣住", lost: "已丢失" },
     summaryItem: (kind, from, to) => `${from} 到 ${to} 的${kind}`,
     summaryMore: (list, more) => `${list}，以及另外 ${more} 条`,
     diskSlow: "让它的磁盘变慢",
