@@ -1,18 +1,11 @@
 /** Turns a run's account into the bands of one process, of the file, or of the register's writes. */
-import {
-  type Account,
-  covers,
-  type Hold,
-  type Micros,
-  nameIn,
-  type ProcessId,
-  type Span,
-} from "../../../../engine/index.ts";
+import { type Account, covers, type Hold, type Micros, nameIn, type ProcessId } from "../../../../engine/index.ts";
 import { BAND_LOOKS, type BandKind } from "../../../shared/draw/band-kinds.ts";
 import type { Fill, LaneBand } from "../../../shared/draw/lanes.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import { observedText } from "../words/observed-text.ts";
 import type { LaneMessages } from "./messages.ts";
+import { type SpanPart, splitAtPauses } from "./pauses.ts";
 
 export interface BandSource {
   readonly account: Account;
@@ -40,7 +33,8 @@ export function processBands(source: BandSource, id: ProcessId): LaneBand[] {
   const { account, end, messages } = source;
   const spans = account.spans.filter(({ process, kind, from, to }) => process === id && kind !== "cut" && to !== from);
   const holds = account.holds.filter(({ client }) => client === id);
-  const states = spans.map((span): LaneBand => {
+  const parts = spans.flatMap((span) => splitAtPauses(account, span));
+  const states = parts.map((span): LaneBand => {
     const { kind, from, to, began } = span;
     const hold = kind === "holder" ? (holds.findLast((one) => covers(one, from)) ?? {}) : undefined;
     const label = labelOf(span, source);
@@ -57,14 +51,15 @@ export function processBands(source: BandSource, id: ProcessId): LaneBand[] {
   );
 }
 
-function labelOf({ kind, process, from, term = 0, other, text = "" }: Span, { account, messages }: BandSource): string {
+function labelOf(span: SpanPart, { account, messages }: BandSource): string {
+  const { kind, process, from, term = 0, other, text = "", isPaused } = span;
   const { subject } = account;
   const name = nameIn(account, process);
   switch (kind) {
     case "primary":
       return messages.primary(name);
     case "stale-leader":
-      return messages.staleLeader(name);
+      return isPaused ? messages.pausedLeader(name) : messages.staleLeader(name);
     case "leader":
     case "candidate":
       return account.isEnsemble ? messages.ensemble[kind](name) : messages[kind](name, term);

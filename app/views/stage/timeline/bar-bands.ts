@@ -2,6 +2,7 @@
 import { type Account, covers, type Micros, nameIn, type SpanKind } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
+import { splitAtPauses } from "./pauses.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -12,6 +13,7 @@ const MESSAGES = defineMessages({
     primaries: (ids: string) => `${ids} are primaries`,
     stale: (names: string) => `${names} stale`,
     noQuorum: (ids: string) => `${ids} without quorum`,
+    paused: (ids: string) => `${ids} paused`,
     comma: ", ",
   },
   zh: {
@@ -22,6 +24,7 @@ const MESSAGES = defineMessages({
     primaries: (ids) => `${ids} 都是主节点`,
     stale: (names) => `${names} 已过期`,
     noQuorum: (ids) => `${ids} 没有多数派`,
+    paused: (ids) => `${ids} 已停顿`,
     comma: "，",
   },
 });
@@ -40,12 +43,15 @@ interface Claim {
   readonly to: Micros;
   readonly name: string;
   readonly isStale: boolean;
+  readonly isPaused?: boolean;
 }
 
 /** An interval in which the same claims stand, each by its name. */
 interface Stretch extends Pick<Claim, "from" | "to"> {
   readonly real: readonly string[];
   readonly stale: readonly string[];
+  /** The stale leaders that are paused. */
+  readonly paused: readonly string[];
 }
 
 /** @param end the time at which open bands end */
@@ -87,9 +93,15 @@ function leaderBands(account: Account, end: Micros, lang: Lang): Band[] {
 
 function claimsOf(account: Account, kind: SpanKind, end: Micros): Claim[] {
   const isStale = kind === "stale-holder" || kind === "stale-leader";
-  return account.spans.flatMap(({ kind: own, from, to, process }) =>
-    own === kind ? { from, to: to ?? end, name: nameIn(account, process), isStale } : [],
-  );
+  return account.spans
+    .flatMap((span) => (span.kind === kind ? splitAtPauses(account, span) : []))
+    .map(({ from, to, process, isPaused = false }) => ({
+      from,
+      to: to ?? end,
+      name: nameIn(account, process),
+      isStale,
+      isPaused,
+    }));
 }
 
 /** Cuts the time wherever a claim begins or ends, so that each band can name all who stand in it. */
@@ -102,20 +114,24 @@ function stretchesOf(claims: readonly Claim[]): Stretch[] {
     standing = [...standing, ...(beginning.get(from) ?? [])].filter(({ to }) => to > from);
     const namesOf = (isStale: boolean): string[] =>
       standing.flatMap((one) => (one.isStale === isStale ? one.name : []));
-    return standing.length === 0 ? [] : { from, to: times[i + 1] ?? from, real: namesOf(false), stale: namesOf(true) };
+    if (standing.length === 0) return [];
+    const paused = standing.flatMap(({ isPaused, name }) => (isPaused ? name : []));
+    return { from, to: times[i + 1] ?? from, real: namesOf(false), stale: namesOf(true), paused };
   });
 }
 
 /** Its shortest wording is the names alone. */
-function bandOf({ from, to, real, stale }: Stretch, verb: "holds" | "leads", lang: Lang): Band {
+function bandOf({ from, to, real, stale, paused }: Stretch, verb: "holds" | "leads", lang: Lang): Band {
   const messages = MESSAGES[lang];
   const { comma } = messages;
+  const part = (wording: (names: string) => string, names: readonly string[]): string[] =>
+    names.length > 0 ? [wording(names.join(comma))] : [];
+  const running = stale.filter((name) => !paused.includes(name));
   // A leader is not stale before it has a successor.
-  const unfounded = verb === "leads" && real.length === 0 ? messages.noQuorum : messages.stale;
-  const parts = [
-    ...(real.length > 0 ? [messages[verb](real.join(comma))] : []),
-    ...(stale.length > 0 ? [unfounded(stale.join(comma))] : []),
-  ];
+  const parts =
+    verb === "leads" && real.length === 0
+      ? [...part(messages.paused, paused), ...part(messages.noQuorum, running)]
+      : [...part(messages[verb], real), ...part(messages.stale, stale)];
   const look = stale.length === 0 ? verb : real.length === 0 ? "stale" : "rival";
   return { from, to, look, wordings: [parts.join(comma), [...real, ...stale].join(comma)] };
 }

@@ -14,6 +14,15 @@ type Known = Omit<Facts, "line">;
 /** The members that the cluster has left behind, although they think that they lead. */
 const staleLeaders = (truth: Truth): string[] => truth.selfStyledLeaders.filter((id) => id !== truth.leader?.id);
 
+/** Whether no member leads, and exactly these paused and running members think that they do. */
+const areLeaderless = (truth: Truth, paused: string[], running: string[]): boolean =>
+  truth.leader === undefined &&
+  isSameSet([...paused, ...running], staleLeaders(truth)) &&
+  isSameSet(
+    paused,
+    staleLeaders(truth).filter((id) => truth.paused.has(id)),
+  );
+
 const staleHolders = ({ truth, queue }: Known): string[] =>
   [...truth.believers].filter((who) => who !== queue[0]?.owner);
 
@@ -24,9 +33,11 @@ const LEADER_BANDS: readonly Rule[] = [
     ({ truth }, id, stale) => truth.leader?.id === id && isSameSet(listed(stale), staleLeaders(truth)),
   ],
   [
-    /(.+) without quorum/,
-    ({ truth }, stale) => truth.leader === undefined && isSameSet(listed(stale), staleLeaders(truth)),
+    /(.+) paused, (.+) without quorum/,
+    ({ truth }, paused, alone) => areLeaderless(truth, listed(paused), listed(alone)),
   ],
+  [/(.+) paused/, ({ truth }, paused) => areLeaderless(truth, listed(paused), [])],
+  [/(.+) without quorum/, ({ truth }, alone) => areLeaderless(truth, [], listed(alone))],
   [/(.+) (?:is primary|are primaries)/, ({ truth }, ids) => isSameSet(listed(ids), truth.selfStyledLeaders)],
   [/nobody/, ({ truth }) => truth.selfStyledLeaders.length === 0],
 ];
