@@ -22,3 +22,9 @@ export function lostMember(view: Mirror, client: ProcessId): ProcessId | undefin
   const isSilent = !linked(cuts, client, member) || livenessOf(member)(view) === "paused";
   return state !== "closed" || isSilent ? member : undefined;
 }
+
+/** The paused server that has a client's ZooKeeper session. The connection stays open until the client times out. */
+export function pausedServer(view: Mirror, client: ProcessId): ProcessId | undefined {
+  if (view.zookeeper === null) return undefined;
+  return connectedMembers(view, client).find((member) => livenessOf(member)(view) === "paused");
+}

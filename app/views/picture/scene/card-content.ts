@@ -6,7 +6,7 @@ import { type ClientRow, clientRows, hasLock, isObserver, watchesOrphan } from "
 import type { Belief } from "../../stage/lock/model.ts";
 import { termsOf } from "../../stage/lock/terms.ts";
 import type { ClientModel } from "../model/client-model.ts";
-import { lostMember } from "../model/connections.ts";
+import { lostMember, pausedServer } from "../model/connections.ts";
 import { doingText } from "../model/next-request.ts";
 import type { Lanes, StackModel } from "../model/stack-model.ts";
 import { PICTURE_MESSAGES } from "./messages.ts";
@@ -92,6 +92,8 @@ function faultOf(view: Mirror, lanes: Lanes, { id, liveness }: LabClientView, la
   const reached = [...view.members.values()].filter((member) => linked(view.cuts, id, member.id));
   const hasWayIn = reached.length === view.members.size || reached.some((member) => lanes.canServe(member.id));
   const lost = lostMember(view, id);
+  const paused = pausedServer(view, id);
+  if (hasWayIn && paused !== undefined) return messages.serverPaused(paused);
   if (hasWayIn) return lost === undefined ? null : messages.disconnected(lost);
   const up = reached.flatMap((member) => (isDown(member.liveness) ? [] : member.id));
   return up.length === 0 ? messages.cutOff : messages.reachesOnly(up.join(", "));
