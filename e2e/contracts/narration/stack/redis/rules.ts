@@ -171,6 +171,20 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     ({ truth }, how) =>
       (how === "down" ? truth.crashed : truth.paused).has("n1") && truth.turns.every(({ server }) => server === "n1"),
   ],
+  [
+    /No client can take the lock/,
+    (facts) => {
+      const { truth, queue } = facts;
+      const running = primaries(facts).filter((id) => truth.runs(id));
+      const clients = [...truth.states.keys()].filter((who) => !truth.crashed.has(who));
+      return queue.length === 0 && !running.some((id) => clients.some((who) => truth.isLinked(who, id)));
+    },
+  ],
+  [
+    /No client reaches a server that can grant it/,
+    (facts) => isTrue("No client can take the lock", facts, REDIS_RULES),
+  ],
+  [/No primary is running/, (facts) => !primaries(facts).some((id) => facts.truth.runs(id))],
   [/There is no replica to take over/, (facts) => replicas(facts).length === 0],
   [/(\w) keeps working/, ({ truth }, who) => truth.believers.has(who) && truth.runs(who)],
   [/The sentinel is not running, so nobody would promote a replica/, ({ truth }) => !truth.runs("s1")],
