@@ -241,6 +241,8 @@ export interface RunningSync {
   readonly to: Micros;
   /** The member's Raft loop waits for it, and so sends nothing and counts no ticks. */
   readonly isSilent: boolean;
+  /** The last entry that each of its fsyncs stores, and when that fsync ends. A paused member does not report that. */
+  readonly stores: readonly { readonly at: Micros; readonly index: number; readonly term: number }[];
 }
 
 /** The voters that answer, while some do not. `engine/run/fold/turnout.ts` has the rule. */

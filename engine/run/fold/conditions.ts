@@ -3,6 +3,7 @@ import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../bus/command.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
+import type { EntryId } from "../../raft/types.ts";
 import { startSettings } from "../../systems/contract/cluster.ts";
 import { type Timing, timingOf } from "../../systems/contract/config.ts";
 import { joinsMembers, type LinksView, usualQuality } from "../../trace/links.ts";
@@ -43,6 +44,8 @@ export class Conditions {
   readonly #logsAside: boolean;
   readonly #members: MemberViews;
   readonly #notes: Notes;
+  /** The last entry of each member's latest WAL write. Its fsync begins in the same round, so no checkpoint needs it. */
+  readonly #written = new Map<ProcessId, EntryId>();
 
   /** @param logsAside whether the members go on while they wait for their disks */
   constructor(config: RunConfig, members: MemberViews, notes: Notes, view: ConditionsView, logsAside: boolean) {
@@ -57,6 +60,7 @@ export class Conditions {
 
   /** Call before the event updates the member's view. */
   addOfMember(traced: TraceEvent, member: MemberView, event: AnyEvent): void {
+    if (event.type === "persist-begun" && event.entries !== null) this.#written.set(member.id, event.entries.last);
     if (event.type === "sync-began") this.#onSyncStart(traced, member, event.endsAt);
     else if (this.view.slow.syncs.length > 0) this.#updateSync(traced, member);
     const recovery = recoveryAfter(this.view.recovery, member, event);
@@ -105,12 +109,15 @@ export class Conditions {
 
   /** Notes an fsync that takes longer than a heartbeat interval, because it explains a silent leader. */
   #onSyncStart(traced: TraceEvent, { id, conf }: MemberView, to: Micros): void {
+    const written = this.#written.get(id);
+    this.#written.delete(id);
     const takes = to - traced.at;
     if (takes <= this.#heartbeat) return;
     const { syncs } = this.view.slow;
-    const from = syncs.find((sync) => sync.id === id)?.from ?? traced.at;
+    const { from = traced.at, stores: earlier = [] } = syncs.find((sync) => sync.id === id) ?? {};
+    const stores = [...earlier.filter(({ at }) => at > traced.at), ...(written ? [{ at: to, ...written }] : [])];
     const isSilent = conf !== null && !this.#logsAside && !this.view.settings.broken.includes("answer-before-fsync");
-    this.#setSlow({ syncs: [...syncs.filter((sync) => sync.id !== id), { id, from, to, isSilent }] });
+    this.#setSlow({ syncs: [...syncs.filter((sync) => sync.id !== id), { id, from, to, isSilent, stores }] });
     this.#notes.add(traced, "disk-waits", { ms: inMs(takes) });
   }
 
@@ -144,8 +151,11 @@ export class Conditions {
     const isSlow = takes > this.#config.disk.fsyncMax;
     const others = this.view.slow.disks.filter((other) => other.id !== id);
     // A faster disk also shortens the fsyncs that are running (`Machines.shortenSyncs`).
+    const shortened = (end: Micros): Micros => Math.min(end, traced.at + takes);
     const syncs = this.view.slow.syncs.map((sync) =>
-      sync.id === id ? { ...sync, to: Math.min(sync.to, traced.at + takes) } : sync,
+      sync.id === id
+        ? { ...sync, to: shortened(sync.to), stores: sync.stores.map((one) => ({ ...one, at: shortened(one.at) })) }
+        : sync,
     );
     this.#setSlow({ disks: isSlow ? [...others, { id, takes }] : others, syncs });
     this.#notes.add(traced, isSlow ? "disk-slow" : "disk-changed", { ms: inMs(takes) });

@@ -110,9 +110,12 @@ function lags({ logs }: Told, truth: Truth): Claim[] {
   return logs.flatMap(({ id, cells, missing }): Claim[] => {
     const member = truth.member(id);
     if (member === undefined) return [];
+    // A paused member has not heard of the fsyncs that have ended meanwhile, so only its files show them.
+    const onDisk = member.isPaused ? truth.lastOnDisk(id) : 0;
     const ofCells = cells.flatMap(({ index, stage }): Claim[] => {
       const actual = index > member.durable ? "received" : index > member.applied ? "stored" : "applied";
-      return stage === undefined ? [] : [[`an entry of ${id} is ${stage}`, stage === actual]];
+      const isUnreported = stage === "stored" && actual === "received" && index <= onDisk;
+      return stage === undefined ? [] : [[`an entry of ${id} is ${stage}`, stage === actual || isUnreported]];
     });
     if (missing === undefined) return ofCells;
     const last = member.log.at(-1)?.index ?? member.commit;

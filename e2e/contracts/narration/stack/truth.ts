@@ -362,6 +362,12 @@ export class Truth extends RaftRecord {
     return this.#cuts.has(`${from} ${to}`);
   }
 
+  /** The last entry that the member's WAL files have fsynced. */
+  lastOnDisk(id: string): number {
+    const files = this.run.disks().find(({ member }) => member === id)?.files ?? [];
+    return Math.max(0, ...files.map((file) => (file.kind === "wal" ? file.durableIndex : 0)));
+  }
+
   isLinked(a: string, b: string): boolean {
     return !this.isCut(a, b) && !this.isCut(b, a);
   }
