@@ -83,12 +83,29 @@ it.each([
   ],
   [
     `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 4`,
-    ["n1 is left as the primary, without a failover", "n1 was left with A’s key"],
+    [
+      "n1 has been replaced, but still acts as a primary",
+      "The sentinel still names n2, which is down",
+      "A holds the lock on n2",
+    ],
   ],
   [
     `${SET_NX}; at 1; cut n1 n2 s1 C; cut A n2 s1; cut B n2 s1; at 10; crash n2; at 11`,
-    [/^The other primary had C’s key/],
+    ["C holds the lock on n2", "The sentinel still names n2, which is down"],
   ],
+  [
+    `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 3.5; restart n2; at 4.5; heal; at 6`,
+    ["n2 kept A’s key only in memory, and lost it in the crash", "A’s stamp: No. Its key is on n1, a replaced primary"],
+  ],
+  [
+    `${SET_NX}; at 1; crash n2; cut n1 n2; restart n2; at 2; crash n2; restart n2; at 3`,
+    ["n2 kept A’s key only in memory, and lost it in the crash"],
+  ],
+  [
+    `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 3.5; crash n1; at 4`,
+    ["n1 had been replaced, and is now down", "The sentinel still names n2, which is down"],
+  ],
+  [`${SET_NX}; at 1; crash s1; crash n1; at 3`, ["n1’s key: no holder, not timed"]],
   [`${ZNODES}; at 8; before-copy; at 20`, [/nobody is told OK/, /no client relies on it/]],
   ["run program=etcd-fair-mended; at 8; before-copy; at 20", [/nobody is told OK/, /no client relies on it/]],
   [`${ZNODES}; at 1; crash n1; crash n2; at 10; restart n1; at 14`, ["B: I’m waiting for A’s old znode."]],

@@ -46,6 +46,8 @@ export interface HistoryView {
   readonly id: ProcessId;
   /** The latest writes that the server has, oldest first. */
   readonly writes: readonly RedisWrite[];
+  /** The last write that it had when a crash last cost it data. It may have received that write again since. */
+  readonly lost: RedisWrite | null;
 }
 
 /** A server has become the one whose key decides who holds the lock. */

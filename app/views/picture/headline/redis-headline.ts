@@ -8,6 +8,7 @@ import { letterOf } from "../model/client-model.ts";
 import {
   commandOf,
   failoverObstacle,
+  hasForgotten,
   isWaitingForCopy,
   isRunning,
   keyOn,
@@ -26,7 +27,7 @@ import * as damage from "./damage-rules.ts";
 import { type LockFacts, lockFactsOf, lockState, setback } from "./lock-rules.ts";
 import type { Headline, Rule } from "./rule.ts";
 import { isStuck } from "./step-rules.ts";
-import { afterTakeover, lostInTakeover } from "./takeover-rules.ts";
+import { afterTakeover, forgottenText, lostInTakeover, stillReplaced } from "./takeover-rules.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -91,6 +92,7 @@ const RULES: readonly Rule<LockFacts>[] = [
   // Something has been damaged.
   damage.refusedWrite,
   damage.pastDamage,
+  onReplacedPrimary,
   lostInTakeover,
   damage.wrongBelievers,
   // The servers are in trouble.
@@ -108,6 +110,13 @@ const RULES: readonly Rule<LockFacts>[] = [
 
 export const redisHeadline: HeadlineOf = (...given) =>
   firstOf(RULES, present(lockFactsOf(factsOf(...given)), "lock clients"));
+
+/** The later rules would name the replaced primary's holder, so only a command may take the title. */
+function onReplacedPrimary(facts: LockFacts): Headline | null {
+  const state = stillReplaced(facts);
+  if (state === null || state.topic === "alarm") return state;
+  return command(facts, () => state) ?? state;
+}
 
 function noPrimary({ view, language, summary: { verdict } }: LockFacts): Headline | null {
   const messages = MESSAGES[language.lang];
@@ -135,7 +144,9 @@ function uncopiedKey({ view, language, chain, summary: { verdict } }: LockFacts)
     return null;
   const isKnownElsewhere = view.memberIds.some((id) => id !== primary && keyOn(view, id)?.value === key.value);
   if (isKnownElsewhere || replicas.some((id) => isRunning(view, id) && linked(view.cuts, primary, id))) return null;
-  const detail = replicasAwaited(view) > 0 ? copyGone : answersFirst;
+  const forgetful = replicas.find((id) => hasForgotten(view, id, key));
+  const uncopiedDetail = replicasAwaited(view) > 0 ? copyGone : answersFirst;
+  const detail = forgetful === undefined ? uncopiedDetail : forgottenText(view, forgetful, key, language.lang);
   return { title: uncopied(clientName(verdict.id), primary), detail, isReason: chain !== null };
 }
 

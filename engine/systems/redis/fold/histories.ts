@@ -19,6 +19,7 @@ interface Server {
   readonly beforeStart: RedisWrite | null;
   /** The end of the axis at that time. */
   readonly startIndex: number;
+  readonly lost: HistoryView["lost"];
 }
 
 export interface HistoriesState {
@@ -36,7 +37,15 @@ export interface Change {
   readonly expireAt: number | null;
 }
 
-const EMPTY: Server = { stream: null, writes: [], coming: [], snapshot: [], beforeStart: null, startIndex: 0 };
+const EMPTY: Server = {
+  stream: null,
+  writes: [],
+  coming: [],
+  snapshot: [],
+  beforeStart: null,
+  startIndex: 0,
+  lost: null,
+};
 const WRITES_KEPT = 24;
 const STREAMS_KEPT = 64;
 
@@ -71,7 +80,7 @@ export class Histories {
 
   /** @param loaded the changes that it has replayed from its disk, which may lack the last writes */
   onStart(id: ProcessId, loaded: readonly Change[]): void {
-    const { writes } = this.#get(id);
+    const { writes, lost } = this.#get(id);
     const values = new Map(loaded.map(({ key, value }) => [key, value]));
     const end = writes.findLastIndex(
       ([{ key, value, effect }]) => values.get(key) === (effect === "delete" ? null : value),
@@ -81,6 +90,7 @@ export class Histories {
       writes: writes.slice(0, end + 1),
       beforeStart: this.lastOn(id),
       startIndex: this.#lastIndex,
+      lost: end + 1 < writes.length ? this.lastOn(id) : lost,
     });
   }
 
@@ -163,7 +173,9 @@ export class Histories {
   }
 
   #set(id: ProcessId, change: Partial<Server>): void {
-    this.#servers.set(id, { ...this.#get(id), ...change });
-    if (change.writes !== undefined) this.kept.put({ id, writes: change.writes.map(([write]) => write) });
+    const server = { ...this.#get(id), ...change };
+    this.#servers.set(id, server);
+    if (change.writes !== undefined)
+      this.kept.put({ id, writes: change.writes.map(([write]) => write), lost: server.lost });
   }
 }

@@ -48,15 +48,30 @@ export const allWrites = (view: Mirror): RedisWrite[] => view.memberIds.flatMap(
 export const writeOf = (view: Mirror, [first]: readonly Leg[]): RedisWrite | undefined =>
   allWrites(view).find(({ id }) => id === first?.entry);
 
-/** The servers that have a write, or had it when they crashed. Their lists are short, so their streams decide. */
+export const lostOn = (view: Mirror, id: ProcessId): RedisWrite | null => redisOf(view).histories.get(id)?.lost ?? null;
+
+/** Whether a history that ends at this place includes the write. The servers' lists are short, so the streams decide. */
+function includes(view: Mirror, end: StreamView["after"] | undefined, write: RedisWrite): boolean {
+  if (!end) return false;
+  return end.stream === write.stream
+    ? end.index >= write.index
+    : includes(view, redisOf(view).streams.get(end.stream)?.after, write);
+}
+
+/** The servers that have a write, or had it when they crashed. */
 export function serversWith(view: Mirror, write: RedisWrite): ProcessId[] {
-  const follows = (place: StreamView["after"] | undefined): boolean => {
-    if (!place) return false;
-    return place.stream === write.stream
-      ? place.index >= write.index
-      : follows(redisOf(view).streams.get(place.stream)?.after);
-  };
-  return view.memberIds.filter((server) => follows(writesOn(view, server).at(-1)));
+  return view.memberIds.filter((server) => includes(view, writesOn(view, server).at(-1), write));
+}
+
+/** Whether a write was copied, and a crash has left it on only one server. */
+export function hasLostItsCopy(view: Mirror, write: RedisWrite): boolean {
+  const [only, second] = serversWith(view, write);
+  return second === undefined && view.memberIds.some((id) => id !== only && includes(view, lostOn(view, id), write));
+}
+
+/** Whether a server had this key, lost it in a crash, and has not received it again. */
+export function hasForgotten(view: Mirror, id: ProcessId, { value }: RedisWrite): boolean {
+  return keyAfter(lostOn(view, id))?.value === value && keyOn(view, id)?.value !== value;
 }
 
 /** Whether the client whose key this is has asked for the lock again since. */
@@ -81,9 +96,22 @@ export function isConfirmed(view: Mirror, client: ProcessId | null | undefined):
 export const isWaitingForCopy = ({ lab }: Mirror, client: LabClientView): boolean =>
   lab !== null && isInWait(lab, client);
 
+/**
+ * The server that the sentinel still names, if `primaryOf` is one that it has replaced. The oracle falls back on a
+ * replaced primary when its successor stops being one, but only the sentinel can reinstate it.
+ */
+export function namedInstead(view: Mirror): ProcessId | null {
+  const named = sentinelOf(view)?.primary ?? null;
+  const primary = primaryOf(view);
+  // A replica is promoted a moment before the sentinel names it.
+  const isChosen = named === primary || lastTakeover(view)?.isPromotion === true;
+  return isChosen ? null : named;
+}
+
 /** The servers that still act as a primary, although another has been promoted since. */
 export function replacedPrimaries(view: Mirror): ProcessId[] {
-  return serversAs(view, "primary").filter((id) => id !== primaryOf(view));
+  const current = namedInstead(view) ?? primaryOf(view);
+  return serversAs(view, "primary").filter((id) => id !== current);
 }
 
 /** The key as a write has left it. Undefined if there is none. */

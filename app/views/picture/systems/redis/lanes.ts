@@ -11,11 +11,12 @@ import type { Lanes } from "../../model/stack-model.ts";
 import {
   allWrites,
   hasExpired,
+  hasLostItsCopy,
   isOld,
   isRunning,
   keyOn,
-  primaryOf,
   redisOf,
+  replacedPrimaries,
   replicasAwaited,
   serversAs,
   serversWith,
@@ -35,11 +36,12 @@ export function redisLanes(view: Mirror, language: Language): Lanes {
   // Its own lane moves ahead instead, so that it still ends with its last write.
   const leadOf = (id: ProcessId, columns: number): number =>
     Math.max(0, (writesOn(view, id).at(-1)?.index ?? 0) - Math.max(last, columns));
+  const isCopyLost = allWrites(view).some((write) => hasLostItsCopy(view, write));
   return {
     title: ["Redis"],
     about:
       awaited > 0 ? messages.aboutWait(awaited) : view.memberIds.length === 1 ? messages.aboutAlone : messages.about,
-    legend: { of: "dashes", text: messages.dashed },
+    legend: { of: "dashes", text: isCopyLost ? messages.dashedAfterLoss : messages.dashed },
     last,
     members: () => laneIds(view).map((id) => serverContent(view, id, language.lang)),
     logs: (first, columns) =>
@@ -58,7 +60,7 @@ function serverContent(view: Mirror, id: ProcessId, lang: Lang): MemberContent {
   const own = messages.roles[isServer ? ((view.lab && hostRoleOf(view.lab, id)) ?? "alone") : "sentinel"];
   const role = liveness === "running" ? own : strings.roles[liveness];
   const isPrimary = serversAs(view, "primary").includes(id);
-  const isReplaced = isPrimary && id !== primaryOf(view);
+  const isReplaced = replacedPrimaries(view).includes(id);
   const running = isReplaced ? "isolated" : isPrimary ? "leader" : "neutral";
   const count = isServer ? keyCount(view, id, lang) : null;
   const facts = [

@@ -17,6 +17,7 @@ export const REDIS_MESSAGES = defineMessages({
     keyOf: (who: string, isOld: boolean) => `${who}’s ${isOld ? "old " : ""}key`,
     aboutAlone: ["There is one server, so nothing is copied.", "nothing is copied", ""],
     dashed: "not copied",
+    dashedAfterLoss: "no copy now",
     writesOf: (id: string) => `${id}’s writes`,
     roles: { primary: "primary", replica: "replica", alone: "server", sentinel: "sentinel" },
     sentinel: (seconds: number) => [
@@ -43,6 +44,8 @@ export const REDIS_MESSAGES = defineMessages({
     expired: ["expired", "expire"],
     cell: (what: string, servers: string, isOnly: boolean) => `${what}, ${isOnly ? "only " : ""}on ${servers}`,
     storeDown: (id: string) => [`${id} is down`, ""],
+    storeReplaced: (id: string) => [`${id} was replaced`, "replaced", ""],
+    beforeCrash: ["before the crash", "pre-crash", "–"],
     ttl: ["TTL"],
     noTtl: ["never expires", "no TTL"],
     until: (time: string) => `until ${time}`,
@@ -65,6 +68,7 @@ export const REDIS_MESSAGES = defineMessages({
     keyOf: (who, isOld) => `${who} 的${isOld ? "旧" : ""}键`,
     aboutAlone: ["只有一台服务器，所以没有复制。", "没有复制", ""],
     dashed: "未复制",
+    dashedAfterLoss: "现无副本",
     writesOf: (id) => `${id} 的写入`,
     roles: { primary: "主节点", replica: "副本", alone: "服务器", sentinel: "哨兵" },
     sentinel: (seconds) => [
@@ -87,6 +91,8 @@ export const REDIS_MESSAGES = defineMessages({
     expired: ["到期"],
     cell: (what, servers, isOnly) => `${what}，${isOnly ? "只" : ""}在 ${servers} 上`,
     storeDown: (id) => [`${id} 已宕机`, ""],
+    storeReplaced: (id) => [`${id} 已被取代`, "已被取代", ""],
+    beforeCrash: ["宕机前的状态", "宕机前"],
     ttl: ["TTL"],
     noTtl: ["永不到期", "无 TTL"],
     until: (time) => `到 ${time}`,

@@ -24,6 +24,7 @@ import {
   deadlineIn,
   isRunning,
   keyOn,
+  namedInstead,
   primaryFault,
   primaryOf,
   redisOf,
@@ -68,8 +69,10 @@ export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyConten
   const place = view.lab?.queue.find(({ identity }) => identity === value);
   const deadline = deadlineIn(value);
   const setting = writesOn(view, primaryOf(view)).find((one) => one.value === value && one.effect === "set");
-  const lease = leaseContent(place ? holdersExpiry(place) : strayExpiry(write, view.at), view.at, lang);
-  const words =
+  const isGone = primaryFault(view) === "down";
+  const expiry = place ? holdersExpiry(place) : strayExpiry(write, view.at);
+  const lease = leaseContent(isGone ? null : expiry, view.at, lang);
+  const running =
     deadline === null || owner === null
       ? {
           remark: [value, `${value.slice(0, 8)}…`],
@@ -81,7 +84,10 @@ export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyConten
           timer: messages.clockOf(letter),
           left: [clockOf(view, owner, lang)],
         };
-  const rank = place ? stack.holder : "";
+  // A server that is down counts no time and grants nothing, so its card only records what it last had.
+  const words = isGone ? { ...running, timer: [""], left: messages.beforeCrash } : running;
+  const holds = place !== undefined && !isGone && namedInstead(view) === null;
+  const rank = holds ? stack.holder : "";
   return {
     ...lease,
     ...words,
@@ -94,12 +100,12 @@ export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyConten
     isOwners: true,
     rank,
     value: null,
-    holds: place !== undefined,
-    isOrphan: place?.remark === "orphaned",
+    holds,
+    isOrphan: !isGone && place?.remark === "orphaned",
     watches: null,
     order: 0,
     entry: setting?.index,
-    label: `${name}: ${[rank, words.remark[0], `${words.timer[0]} ${words.left[0]}`].filter(Boolean).join(", ")}`,
+    label: `${name}: ${[rank, words.remark[0], `${words.timer[0]} ${words.left[0]}`.trim()].filter(Boolean).join(", ")}`,
   };
 }
 
@@ -107,12 +113,14 @@ export function redisStore(view: Mirror, keys: readonly KeyContent[], language: 
   const { lang } = language;
   const { holder, singleAbout } = PICTURE_MESSAGES[lang];
   const member = primaryOf(view);
+  const { storeDown, storeReplaced } = REDIS_MESSAGES[lang];
   const isGone = primaryFault(view) === "down";
+  const isReplaced = replacedPrimaries(view).includes(member);
   return {
     member,
     title: PICTURE_MESSAGES[lang].storeOf(member),
-    status: isGone ? REDIS_MESSAGES[lang].storeDown(member) : [""],
-    isBehind: isGone,
+    status: isGone ? storeDown(member) : isReplaced ? storeReplaced(member) : [""],
+    isBehind: isGone || isReplaced,
     content(lab, chain) {
       const write = writeOf(view, chain?.legs ?? []);
       const isDeleted = keys.length === 0 && write?.effect === "delete" && write.server === member;
@@ -141,7 +149,7 @@ function pollersText(view: Mirror, { clients }: LabView, { lang, list }: Languag
   if (fastest === undefined) return messages.nobodyPolls;
   const namesOf = (some: readonly ProcessId[]): string =>
     some.length > NAMED_MAX ? PICTURE_MESSAGES[lang].manyClients(some.length) : list(some.map(clientName));
-  // These clients do not ask the server whose store is shown, so its key tells nothing about their wait.
+  // These clients do not ask the server that the sentinel names, so a free key would not give them the lock.
   for (const server of replacedPrimaries(view).filter((id) => isRunning(view, id))) {
     const misled = ids.filter((id) => redisOf(view).connections.get(id)?.member === server);
     if (misled.length > 0) return messages.asksReplaced(namesOf(misled), misled.length, server);

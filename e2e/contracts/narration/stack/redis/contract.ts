@@ -41,6 +41,10 @@ function store({
     [`the store has the key of “${keys[0]?.letter}”`, keys[0]?.letter === truth.ownerOn(member)],
     [`“${title}” tells the event of its steps`, chain === null || isFailover === (chain.kind === "failover")],
     [`“${title}” is explained by its own takeover`, !title.includes("the new primary") || !detail.includes("sentinel")],
+    [
+      `${member}’s key: ${keys[0]?.holds ? "holder" : "no holder"}, ${keys[0]?.draining ? "timed" : "not timed"}`,
+      truth.crashed.has(member) ? !keys[0]?.holds && !keys[0]?.draining : !keys[0]?.holds || !truth.isReplaced(member),
+    ],
     [about, about.includes("WAIT") === truth.waitsFor > 0],
   ];
 }
@@ -62,6 +66,7 @@ function servers({ shown: { members }, truth }: Known): Claim[] {
     return [
       ofRole,
       [`${id}: ${count?.figure[0]} ${what}`, isNamed && isDescribed && hasItsAge],
+      [`${id} is ${note ? "" : "not "}tagged as replaced`, note !== null || !truth.isReplaced(id)],
       ...(note ? [[`${id}’s note: ${note.wordings[0]}`, isReplaced] as const] : []),
     ];
   });
@@ -107,13 +112,18 @@ function holdersOf(truth: RedisTruth, who: string): string[] {
 
 /** A client that is wrong, although a primary has its key, must be told which one, unless the key ran out. */
 function replacedStamps({ shown: { cards, store: shown }, truth }: Known): Claim[] {
-  return cards.flatMap(({ name, stamp, isJudged }): Claim[] => {
+  return cards.flatMap(({ name, stamp, isJudged, hasPadlock, card }): Claim[] => {
+    const deciding = truth.isReplaced(shown.member ?? "") ? truth.named : shown.member;
+    if (hasPadlock && card.isTrue && deciding !== shown.member)
+      return [
+        [`${name} holds the lock on ${deciding}`, truth.keyOn(deciding ?? "")?.value === truth.identities.get(name)],
+      ];
     if (!isJudged || stamp === null || stamp.isTrue) return [];
     const [words = ""] = stamp.wordings;
     const value = truth.identities.get(name);
     const copy = truth.changes.findLast((change) => change.value === value && change.server === shown.member);
     const hasRunOut = timeOf(copy?.expireAt ?? Infinity) <= truth.at;
-    const replaced = hasRunOut ? undefined : holdersOf(truth, name).find((id) => id !== shown.member);
+    const replaced = hasRunOut ? undefined : holdersOf(truth, name).find((id) => id !== deciding);
     return [[`${name}’s stamp: ${words}`, /on (n\d), a replaced primary/.exec(words)?.[1] === replaced]];
   });
 }

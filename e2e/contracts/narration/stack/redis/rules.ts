@@ -121,7 +121,9 @@ const keptBy = (facts: Known, who: string): boolean =>
 const primaries = ({ truth }: Known): string[] => truth.servers.flatMap(({ id, isPrimary }) => (isPrimary ? id : []));
 
 export function forgot(facts: Known, id: string, key: string): boolean {
-  const crash = facts.truth.turns.findLast(({ server, what }) => server === id && what === "crashed");
+  const crash = facts.truth.turns.findLast(
+    ({ server, what, values }) => server === id && what === "crashed" && values[id] !== undefined,
+  );
   const isNamedRight = key === `${crash?.owners[id]}’s ${facts.truth.isOld(crash?.values[id]) ? "old " : ""}key`;
   return isNamedRight && atTakeover(facts, id, "", (own) => own !== crash?.owners[id]);
 }
@@ -131,9 +133,7 @@ const polls = (truth: RedisTruth, who: string): boolean => truth.runs(who) && is
 /** The server of a client's last command, if that still acts as a primary although another has been promoted since. */
 function askedReplaced(truth: RedisTruth, who: string): string | undefined {
   const id = truth.commands.findLast((one) => one.who === who)?.server ?? "";
-  const { promoted } = truth;
-  const isReplaced = promoted !== id && [id, promoted].every((one) => truth.server(one ?? "")?.isPrimary);
-  return isReplaced && truth.runs(id) ? id : undefined;
+  return truth.isReplaced(id) && truth.runs(id) ? id : undefined;
 }
 
 /** Why a client has given up before it began to work. */
@@ -224,7 +224,18 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
       isLastPromoted(facts, id) &&
       facts.truth.turns.some(({ server, what }) => server !== id && what.startsWith("primary")),
   ],
-  [/(n\d) is left as the primary, without a failover/, (facts, id) => leads(facts, id) && !isLastPromoted(facts, id)],
+  [
+    /(n\d) is left as the primary, without a failover/,
+    (facts, id) => leads(facts, id) && !isLastPromoted(facts, id) && !facts.truth.isReplaced(id),
+  ],
+  [/(n\d) had been replaced, and is now down/, ({ truth }, id) => truth.crashed.has(id) && (truth.named ?? id) !== id],
+  [/(n\d) has been replaced, but still acts as a primary/, ({ truth }, id) => truth.isReplaced(id)],
+  [
+    /The sentinel still names (n\d)(?:, which is (down|a replica again))?/,
+    (facts, id, how) =>
+      facts.truth.named === id &&
+      (!how || (how === "down" ? facts.truth.crashed.has(id) : replicas(facts).includes(id))),
+  ],
   [/(n\d) was left with (\w’s (?:old )?key)/, has],
   [/The other primary had (.+), but (n\d) did not/, (facts, key, id) => lacked(facts, id, key)],
   [
@@ -292,7 +303,13 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
       truth.ownerOn(id) === who &&
       truth.servers.every((one) => one.id === id || one.key?.value !== truth.keyOn(id)?.value),
   ],
-  [/Redis answers before a replica has the key/, (facts) => waitsForNobody(facts) && replicas(facts).length > 0],
+  [
+    /Redis answers before a replica has the key/,
+    (facts) =>
+      waitsForNobody(facts) &&
+      replicas(facts).length > 0 &&
+      !replicas(facts).some((id) => forgot(facts, id, `${facts.queue[0]?.owner}’s key`)),
+  ],
   [/(\w) asks for the lock/, (facts, who) => hasJustSent(facts, who, "SET NX", "SETNX")],
   [/(\w) asks first, and gets the key/, (facts, who) => primaries(facts).some((id) => facts.truth.ownerOn(id) === who)],
   [/By (\w)’s clock, the key’s time has passed/, (facts, who) => hasJustSent(facts, who, "GETSET")],

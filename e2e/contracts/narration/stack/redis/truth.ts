@@ -55,6 +55,8 @@ export class RedisTruth extends Truth {
   servers: readonly TrueServer[] = [];
   /** The server that the sentinel takes for the primary, while the sentinel is up. */
   sentinelsChoice: string | undefined;
+  /** The server that the sentinel last announced or loaded. It outlasts the sentinel's crash. */
+  named: string | undefined;
   /** The last value that each server has reported, which outlasts its memory. */
   readonly reported = new Map<string, TrueKey | undefined>();
   readonly commands: TrueCommand[] = [];
@@ -126,6 +128,12 @@ export class RedisTruth extends Truth {
     return this.turns.findLast(({ what }) => what === "primary replicaof")?.server;
   }
 
+  /** Whether a server acts as a primary, although the sentinel has chosen another since. */
+  isReplaced(id: string): boolean {
+    const { promoted = id, named = id } = this;
+    return this.server(id)?.isPrimary === true && (this.server(promoted)?.isPrimary ? promoted : named) !== id;
+  }
+
   override get selfStyledLeaders(): string[] {
     return this.servers.flatMap(({ id, isPrimary }) => (isPrimary ? id : []));
   }
@@ -181,6 +189,9 @@ export class RedisTruth extends Truth {
       this.changes.push({ server, at, owner: this.#ownerOf(this.reported.get(server), server), why: event.why });
       this.reported.delete(server);
     }
+    if (event.type === "booted" && server === "s1") this.named = undefined;
+    if (event.type === "sentinel-loaded") this.named = event.primary;
+    if (event.type === "sentinel-switch") this.named = event.to;
     if (event.type === "redis-role") this.#addTurn(server, `${event.role} ${event.why.rule}`, at);
     if (event.type === "crashed" && server.startsWith("n")) this.#addTurn(server, "crashed", at);
     // The promotion of a server that already acts as a primary changes no role.
