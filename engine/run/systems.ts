@@ -59,7 +59,8 @@ function parts(config: RunConfig, saved: PartStates | null, engine?: number): Pa
 
 function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {
   const system = systemOf(lab);
-  const ofServers = pictureOfLock(lab.system) && system.folds?.(clusterOf(lab), saved);
+  const ofLab = new LabFold(lab, saved.lab, undefined, engine);
+  const ofServers = pictureOfLock(lab.system) && system.folds?.(clusterOf(lab), saved, ofLab.fallsBack);
   return {
     describe: describeLab(system.describe),
     callIn: (data) => callIn(system, data),
@@ -67,6 +68,6 @@ function labParts(lab: LabConfig, saved: PartStates, engine?: number): Parts {
     logsAside: system.logsAside,
     clients: clientIds(lab),
     closeUp: () => closeUpOf(lab),
-    folds: { ...ofServers, lab: new LabFold(lab, saved.lab, undefined, engine) },
+    folds: { ...ofServers, lab: ofLab },
   };
 }

@@ -38,7 +38,8 @@ class HostTruth extends Truth {
 
   override get decidingLeader(): string | undefined {
     const running = this.selfStyledLeaders.filter((id) => !this.paused.has(id));
-    return running.find((id) => id === this.lock.decidingServer) ?? running.at(-1);
+    const { decidingServer = running.at(-1) } = this.lock;
+    return running.find((id) => id === decidingServer);
   }
 }
 

@@ -83,16 +83,17 @@ it.each([
   ],
   [
     `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 4`,
-    [
-      "n1 has been replaced, but still acts as a primary",
-      "The sentinel still names n2, which is down",
-      "A holds the lock on n2",
-    ],
+    ["n1 has been replaced, but still acts as a primary", "The primary, n2, is down", "the holders’ bar: A holds"],
   ],
   [
     `${SET_NX}; at 1; cut n1 n2 s1 C; cut A n2 s1; cut B n2 s1; at 10; crash n2; at 11`,
-    ["C holds the lock on n2", "The sentinel still names n2, which is down"],
+    [/^the holders’ bar: C holds, \w stale/, "The primary, n2, is down"],
   ],
+  [
+    `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 3.5; mend n1 s1; at 6`,
+    ["n1 is the new primary", "n1 took over with A’s key"],
+  ],
+  [`${SET_NX}; at 1; cut n1 n2 s1; at 3; pause n2; at 4`, ["The primary, n2, is paused"]],
   [
     `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 3.5; restart n2; at 4.5; heal; at 6`,
     ["n2 kept A’s key only in memory, and lost it in the crash", "A’s stamp: No. Its key is on n1, a replaced primary"],
@@ -103,7 +104,7 @@ it.each([
   ],
   [
     `${SET_NX}; at 1; cut n1 n2 s1; at 3; crash n2; at 3.5; crash n1; at 4`,
-    ["n1 had been replaced, and is now down", "The sentinel still names n2, which is down"],
+    ["The primary, n2, is down", "The sentinel reaches no replica that it could promote"],
   ],
   [`${SET_NX}; at 1; crash s1; crash n1; at 3`, ["n1’s key: no holder, not timed"]],
   [`${ZNODES}; at 8; before-copy; at 20`, [/nobody is told OK/, /no client relies on it/]],

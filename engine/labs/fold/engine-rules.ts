@@ -6,4 +6,6 @@ export const RULES = engineRules({
   losesLockInCrash: 14,
   /** A paused server's key stops counting towards a majority when it expires, and not when it is deleted. */
   expiresOnPausedServers: 14,
+  /** A primary that the sentinel has replaced decides again only once it is chosen or promoted again. */
+  keepsPrimaryReplaced: 14,
 });

@@ -129,6 +129,7 @@ export class Fold {
       parts.clients.concat(parts.spareClients ?? []),
       cluster,
       () => this.#main?.[1].decidingServer?.(),
+      this.#main?.[1].fallsBack === true,
     );
     this.#candidacies = new Candidacies(state.candidacies, state.conditions.timing);
     this.#logs = new Logs(state.logs);

@@ -27,16 +27,22 @@ export class Statuses {
   readonly #clients: readonly ProcessId[];
   readonly #cluster: () => ClusterView;
   readonly #deciding: () => ProcessId | undefined;
+  readonly #fallsBack: boolean;
   #lastDeciding: ProcessId | undefined;
 
-  /** @param deciding the primary whose data counts, if several servers act as one */
+  /**
+   * @param deciding the primary whose data counts, if several servers act as one
+   * @param fallsBack whether another primary leads while the deciding one does not run
+   */
   constructor(
     view: ClusterStatus,
     spans: Spans,
     clients: readonly ProcessId[],
     cluster: () => ClusterView,
     deciding: () => ProcessId | undefined,
+    fallsBack: boolean,
   ) {
+    this.#fallsBack = fallsBack;
     this.#deciding = deciding;
     this.view = view;
     this.#spans = spans;
@@ -80,7 +86,8 @@ export class Statuses {
     const primaries = members
       .flatMap(({ id, liveness }) => (liveness === "running" && this.#spans.openIn(id, "primary")) || [])
       .sort((a, b) => b.id - a.id);
-    const primary = primaries.find(({ process }) => process === this.#lastDeciding) ?? primaries[0];
+    const fallback = this.#fallsBack || this.#lastDeciding === undefined ? primaries[0] : undefined;
+    const primary = primaries.find(({ process }) => process === this.#lastDeciding) ?? fallback;
     const next = { leader: elected ?? primary?.process ?? null, hasQuorum: hasQuorum(cluster) };
     if (next.leader !== this.view.leader) this.view = { ...next, since: at };
     else if (next.hasQuorum !== this.view.hasQuorum) this.view = { ...this.view, ...next };

@@ -42,6 +42,8 @@ export interface Oracle {
   copies?(now: Micros): Readonly<Record<ProcessId, ProcessId>>;
   /** For systems with a primary: the one that decides, if several act as one. */
   decidingServer?(): ProcessId;
+  /** For runs of older engines, in which a replaced primary decides again when its successor is gone. */
+  allowFallback?(): void;
   /** For labs that use a version check instead of a lock: the current row. */
   row?(): VersionedRow;
   /** For session-held locks: the sessions, which a connection pool may pass between clients. */

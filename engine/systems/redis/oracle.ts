@@ -13,6 +13,7 @@ import { type Primacy, primacyAfter } from "./primary.ts";
 interface RedisFacts {
   primary: ProcessId;
   acting: Primacy["acting"];
+  chosen: Primacy["chosen"];
   /** The value of the lock key on each server. */
   values: ReadonlyMap<ProcessId, { readonly value: string; readonly expireAt: number | null; readonly at: Micros }>;
   gone: ReadonlyMap<string, LockLossReason>;
@@ -45,6 +46,7 @@ export class RedisOracle implements Oracle {
   readonly #mode: "value" | "timestamp" | "majority";
   readonly #servers: readonly ProcessId[];
   #facts: RedisFacts;
+  #fallsBack = false;
 
   constructor(key: string, mode: "value" | "timestamp" | "majority", servers: readonly ProcessId[]) {
     this.#key = textToBytes(key);
@@ -55,6 +57,7 @@ export class RedisOracle implements Oracle {
     this.#facts = {
       primary,
       acting: [],
+      chosen: null,
       values: new Map(),
       gone: new Map(),
       owner: null,
@@ -77,8 +80,14 @@ export class RedisOracle implements Oracle {
       this.#facts.clocks = new Map(this.#facts.clocks).set(process, clock.state());
       return true;
     }
-    if (event.type === "redis-role" || event.type === "crashed" || event.type === "sentinel-switch") {
-      const { primary, acting } = primacyAfter(this.#facts, process, event);
+    if (
+      event.type === "redis-role" ||
+      event.type === "crashed" ||
+      event.type === "sentinel-switch" ||
+      event.type === "sentinel-loaded"
+    ) {
+      const { primary, acting, chosen } = primacyAfter(this.#facts, process, event, this.#fallsBack);
+      this.#facts.chosen = chosen;
       this.#facts.acting = acting;
       if (primary === null || primary === this.#facts.primary || this.#mode === "majority") return false;
       const before = this.#facts.values.get(this.#facts.primary);
@@ -92,6 +101,9 @@ export class RedisOracle implements Oracle {
       const before = this.#facts.values.get(process);
       if (before !== undefined && before.value !== event.value && this.#decides(process))
         this.#recordLoss(before.value, "overwritten");
+      // A deciding server that has become a replica runs no commands, so the value that it is sent names the owner.
+      const isCopy = process === this.#facts.primary && !this.#facts.acting.includes(process);
+      if (isCopy && !this.#fallsBack && before?.value !== event.value) this.#facts.owner = event.value;
       const value = { value: event.value, expireAt: event.expireAt, at: traced.at };
       this.#facts.values = new Map(this.#facts.values).set(process, value);
       return true;
@@ -126,6 +138,10 @@ export class RedisOracle implements Oracle {
     this.#facts.down = down;
     if (down.length > this.#servers.length / 2) for (const one of down) this.#forget(one);
     return true;
+  }
+
+  allowFallback(): void {
+    this.#fallsBack = true;
   }
 
   onPause(server: ProcessId): void {

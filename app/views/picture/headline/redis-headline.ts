@@ -11,10 +11,13 @@ import {
   hasForgotten,
   isWaitingForCopy,
   isRunning,
+  keyAfter,
   keyOn,
   lastTakeover,
+  lostOn,
   primaryFault,
   primaryOf,
+  replacedPrimaries,
   replicasAwaited,
   serversAs,
   whoseKey,
@@ -27,7 +30,7 @@ import * as damage from "./damage-rules.ts";
 import { type LockFacts, lockFactsOf, lockState, setback } from "./lock-rules.ts";
 import type { Headline, Rule } from "./rule.ts";
 import { isStuck } from "./step-rules.ts";
-import { afterTakeover, forgottenText, lostInTakeover, stillReplaced } from "./takeover-rules.ts";
+import { afterTakeover, forgottenText, lostInTakeover } from "./takeover-rules.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -37,6 +40,8 @@ const MESSAGES = defineMessages({
       demoted: (id: string) => `${id} is a replica again, so there is no primary.`,
       unreachable: (id: string) => `The sentinel cannot reach ${id}.`,
     },
+    onlyReplica: (id: string) => `${id} is a replica again.`,
+    stillReplaced: (id: string) => `${id} has been replaced, but still acts as a primary.`,
     onlyServer: (isPaused: boolean) => `The only server is ${isPaused ? "paused" : "down"}.`,
     worksOn: (who: string) => ` ${who} keeps working.`,
     obstacles: {
@@ -65,6 +70,8 @@ const MESSAGES = defineMessages({
       demoted: (id) => `${id} 又成了副本，所以没有主节点。`,
       unreachable: (id) => `哨兵连不上 ${id}。`,
     },
+    onlyReplica: (id) => `${id} 又成了副本。`,
+    stillReplaced: (id) => `${id} 已被取代，却仍以主节点自居。`,
     onlyServer: (isPaused) => `唯一的服务器已${isPaused ? "停顿" : "宕机"}。`,
     worksOn: (who) => `${who} 继续工作。`,
     obstacles: {
@@ -92,8 +99,8 @@ const RULES: readonly Rule<LockFacts>[] = [
   // Something has been damaged.
   damage.refusedWrite,
   damage.pastDamage,
-  onReplacedPrimary,
   lostInTakeover,
+  forgottenByPrimary,
   damage.wrongBelievers,
   // The servers are in trouble.
   noPrimary,
@@ -111,11 +118,14 @@ const RULES: readonly Rule<LockFacts>[] = [
 export const redisHeadline: HeadlineOf = (...given) =>
   firstOf(RULES, present(lockFactsOf(factsOf(...given)), "lock clients"));
 
-/** The later rules would name the replaced primary's holder, so only a command may take the title. */
-function onReplacedPrimary(facts: LockFacts): Headline | null {
-  const state = stillReplaced(facts);
-  if (state === null || state.topic === "alarm") return state;
-  return command(facts, () => state) ?? state;
+/** A promoted server restarts as a replica, so no takeover explains why its holder has lost the lock. */
+function forgottenByPrimary({ view, lab, language }: LockFacts, rest: () => Headline): Headline | null {
+  const primary = primaryOf(view);
+  const key = keyAfter(lostOn(view, primary));
+  if (primaryFault(view) !== "demoted" || key === undefined || !hasForgotten(view, primary, key)) return null;
+  const believers = lab.clients.filter(({ standing }) => standing === "stale-holder");
+  if (believers.length !== 1 || believers[0]?.identity !== key.value) return null;
+  return { ...rest(), detail: forgottenText(view, primary, key, language.lang), isRunOn: false };
 }
 
 function noPrimary({ view, language, summary: { verdict } }: LockFacts): Headline | null {
@@ -123,9 +133,13 @@ function noPrimary({ view, language, summary: { verdict } }: LockFacts): Headlin
   const fault = primaryFault(view);
   if (fault === null) return null;
   const obstacle = failoverObstacle(view);
-  const event =
-    obstacle === "alone" ? messages.onlyServer(fault === "paused") : messages.faults[fault](primaryOf(view));
+  const [replaced] = replacedPrimaries(view);
+  const faultText = fault === "demoted" && replaced !== undefined ? messages.onlyReplica : messages.faults[fault];
+  const event = obstacle === "alone" ? messages.onlyServer(fault === "paused") : faultText(primaryOf(view));
   const remark = verdict.is === "holder" ? messages.worksOn(clientName(verdict.id)) : "";
+  // With no replica left, the sentinel may choose the replaced primary again, so the lack of one is not the news.
+  if (obstacle === "noReplica" && replaced !== undefined)
+    return { title: event + remark, detail: messages.stillReplaced(replaced), event };
   return { title: event + remark, detail: obstacle === null ? messages.awaited : messages.obstacles[obstacle], event };
 }
 

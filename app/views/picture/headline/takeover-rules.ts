@@ -1,7 +1,6 @@
 /** The headline's rules for a change of Redis's primary, and for what became of the lock's key in it. */
 import {
   clientName,
-  isDown,
   type Micros,
   type ProcessId,
   type RedisWrite,
@@ -10,23 +9,17 @@ import {
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
-import { livenessOf } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import { letterOf } from "../model/client-model.ts";
 import {
-  hasForgotten,
   inheritance,
   isConfirmed,
   keyAfter,
   keyOn,
   lastTakeover,
-  lostOn,
-  namedInstead,
   primaryFault,
-  primaryOf,
   replicasAwaited,
-  serversAs,
   waitOf,
   whoseKey,
 } from "../systems/redis/facts.ts";
@@ -39,11 +32,6 @@ import type { Headline } from "./rule.ts";
 const MESSAGES = defineMessages({
   en: {
     newPrimary: (id: string) => `${id} is the new primary.`,
-    stillReplaced: (id: string) => `${id} has been replaced, but still acts as a primary.`,
-    replacedAndDown: (id: string) => `${id} had been replaced, and is now down.`,
-    namesDown: (id: string) => `The sentinel still names ${id}, which is down.`,
-    namesReplica: (id: string) => `The sentinel still names ${id}, which is a replica again.`,
-    names: (id: string) => `The sentinel still names ${id}.`,
     leftOver: (id: string) => `${id} is left as the primary, without a failover.`,
     leftWith: (id: string, key: string) => `${id} was left with ${key}.`,
     leftWithout: (id: string, key: string) => `The other primary had ${key}, but ${id} did not.`,
@@ -67,11 +55,6 @@ const MESSAGES = defineMessages({
   },
   zh: {
     newPrimary: (id) => `${id} 是新的主节点。`,
-    stillReplaced: (id) => `${id} 已被取代，却仍以主节点自居。`,
-    replacedAndDown: (id) => `${id} 此前已被取代，现在已宕机。`,
-    namesDown: (id) => `哨兵仍然认定 ${id}，而它已宕机。`,
-    namesReplica: (id) => `哨兵仍然认定 ${id}，而它又成了副本。`,
-    names: (id) => `哨兵仍然认定 ${id}。`,
     leftOver: (id) => `没有发生故障转移，${id} 成了剩下的主节点。`,
     leftWith: (id, key) => `${id} 当时有 ${key}。`,
     leftWithout: (id, key) => `另一个主节点有 ${key}，${id} 却没有。`,
@@ -120,6 +103,9 @@ function inheritanceText(view: Mirror, takeover: Takeover, lang: Lang): string {
   if (is === "forgot" || (is === "lost" && isRestart(takeover))) return messages.forgot(id, key);
   if (isRestart(takeover)) return messages.reloaded(id, key);
   if (isLeftOver(takeover)) return is === "lost" ? messages.leftWithout(id, key) : messages.leftWith(id, key);
+  // A replaced primary that the sentinel chooses again has needed no copy of a key that it wrote itself.
+  const own = keyAfter(takeover.after);
+  if (is !== "lost" && own?.server === id) return messages.carried(id, keyText(whoseKey(view, own), lang));
   if (is === "outdated") return messages.outdated(id, key);
   // A server that is promoted again has needed no copy of its own key.
   if (is === "kept" && (isOld || takeover.from === id)) return messages.carried(id, key);
@@ -136,25 +122,6 @@ function inheritanceText(view: Mirror, takeover: Takeover, lang: Lang): string {
 
 export function forgottenText(view: Mirror, id: ProcessId, key: RedisWrite, lang: Lang): string {
   return MESSAGES[lang].forgot(id, keyText(whoseKey(view, key), lang));
-}
-
-/** The only primaries that are left are replaced ones, and the sentinel has not chosen one of them again. */
-export function stillReplaced({ view, language, summary }: LockFacts): Headline | null {
-  const { lang } = language;
-  const messages = MESSAGES[lang];
-  const named = namedInstead(view);
-  if (named === null || primaryFault(view) === "demoted") return null;
-  const asUp = serversAs(view, "replica").includes(named) ? messages.namesReplica : messages.names;
-  const choice = (isDown(livenessOf(named)(view)) ? messages.namesDown : asUp)(named);
-  const lost = keyAfter(lostOn(view, named));
-  const isMissed = lost !== undefined && hasForgotten(view, named, lost) && !whoseKey(view, lost).isOld;
-  const detail = isMissed
-    ? messages.names(named) + LOCK_MESSAGES[lang].space + forgottenText(view, named, lost, lang)
-    : choice;
-  if (summary.verdict.is === "overlap")
-    return { title: stateText(language, summary)[0], detail, topic: "alarm", event: null };
-  const title = primaryFault(view) === "down" ? messages.replacedAndDown : messages.stillReplaced;
-  return { title: title(primaryOf(view)), detail };
 }
 
 /** Two clients claim the lock, because the first one's key did not survive a change of primary. */

@@ -32,6 +32,11 @@ class RedissonOracle extends RedisOracle {
     return [super.onMemoryLost(server), this.#list.onMemoryLost(server)].includes(true);
   }
 
+  override allowFallback(): void {
+    super.allowFallback();
+    this.#list.allowFallback();
+  }
+
   override queue(now: Micros): readonly QueueEntry[] {
     const [holder] = super.queue(now);
     if (holder === undefined) return [];

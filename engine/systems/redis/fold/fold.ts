@@ -61,6 +61,7 @@ const LIVENESS: Readonly<Record<string, ProcessLiveness>> = {
 
 export class RedisFold extends StackFold<RedisView> {
   readonly #sentinel: Pick<SentinelView, "id" | "waits">;
+  readonly #fallsBack: boolean;
   readonly #histories: Histories;
   readonly #waits: Waits;
   readonly #takeovers: TrackedMap<number, Takeover>;
@@ -74,10 +75,11 @@ export class RedisFold extends StackFold<RedisView> {
   #changes: Change[] = [];
   #offset: number | null = null;
 
-  constructor(sentinel: Pick<SentinelView, "id" | "waits">, saved: unknown) {
+  constructor(sentinel: Pick<SentinelView, "id" | "waits">, saved: unknown, fallsBack: boolean) {
     const state = (saved as State | undefined) ?? START;
     super(state);
     this.#sentinel = sentinel;
+    this.#fallsBack = fallsBack;
     this.#histories = new Histories(state.histories);
     this.#waits = new Waits(state.waits, this.chains);
     this.#primacy = state.primacy;
@@ -164,7 +166,7 @@ export class RedisFold extends StackFold<RedisView> {
       });
     if (event.type === "sentinel-loaded" && known) this.#monitors.put({ ...known, primary: event.primary });
     if (event.type === "sentinel-switch" && known) this.#monitors.put({ ...known, primary: event.to });
-    if (event.type === "sentinel-switch") return this.#choosePrimary(at, id, event);
+    if (event.type === "sentinel-switch" || event.type === "sentinel-loaded") return this.#choosePrimary(at, id, event);
     if (event.type !== "sent" || event.segment?.part !== "data") return;
     const message = event.segment.data as ClientCommand | RedisServerMessage;
     if (message.type !== "cmd" || message.args[1] !== "NO") return;
@@ -174,7 +176,7 @@ export class RedisFold extends StackFold<RedisView> {
 
   #choosePrimary(at: Micros, server: ProcessId, event: AnyEvent): void {
     const from = this.#primacy.primary;
-    this.#primacy = primacyAfter(this.#primacy, server, event);
+    this.#primacy = primacyAfter(this.#primacy, server, event, this.#fallsBack);
     const to = this.#primacy.primary;
     const why = event.type === "redis-role" && event.role === "primary" && server === to ? event.why.rule : null;
     if (to === null || (to === from && why === null)) return;
@@ -186,7 +188,7 @@ export class RedisFold extends StackFold<RedisView> {
       at,
       from,
       to,
-      isPromotion: why === "replicaof" || event.type === "sentinel-switch",
+      isPromotion: why === "replicaof" || server === this.#sentinel.id,
       watched: event.type === "sentinel-switch" ? event.from : (this.#monitors.get(this.#sentinel.id)?.primary ?? null),
       before,
       beforeRestart,

@@ -96,22 +96,9 @@ export function isConfirmed(view: Mirror, client: ProcessId | null | undefined):
 export const isWaitingForCopy = ({ lab }: Mirror, client: LabClientView): boolean =>
   lab !== null && isInWait(lab, client);
 
-/**
- * The server that the sentinel still names, if `primaryOf` is one that it has replaced. The oracle falls back on a
- * replaced primary when its successor stops being one, but only the sentinel can reinstate it.
- */
-export function namedInstead(view: Mirror): ProcessId | null {
-  const named = sentinelOf(view)?.primary ?? null;
-  const primary = primaryOf(view);
-  // A replica is promoted a moment before the sentinel names it.
-  const isChosen = named === primary || lastTakeover(view)?.isPromotion === true;
-  return isChosen ? null : named;
-}
-
 /** The servers that still act as a primary, although another has been promoted since. */
 export function replacedPrimaries(view: Mirror): ProcessId[] {
-  const current = namedInstead(view) ?? primaryOf(view);
-  return serversAs(view, "primary").filter((id) => id !== current);
+  return serversAs(view, "primary").filter((id) => id !== primaryOf(view));
 }
 
 /** The key as a write has left it. Undefined if there is none. */

@@ -87,19 +87,15 @@ export const REDIS_PROGRAMS: ProgramWords = {
   },
 };
 
-/** The answer to a wrong belief, if a replaced primary has the client's key. */
-export function replacedDenial(view: Mirror, { identity }: LabClientView, lang: Lang): Trouble["denial"] {
+export function redisTrouble(view: Mirror, client: LabClientView, lang: Lang): Trouble {
+  const messages = MESSAGES[lang];
+  const { id, standing, identity } = client;
+  const wait = waitOf(view, id);
   const replaced = replacedPrimaries(view).find((server) => keyOn(view, server)?.value === identity);
   // A key that was copied in time has outlived the failover, whatever the old primary still keeps.
   const hasExpired = view.lab?.held.findLast((hold) => hold.identity === identity)?.ending === "expired";
-  return replaced === undefined || hasExpired ? undefined : MESSAGES[lang].onReplaced(replaced);
-}
-
-export function redisTrouble(view: Mirror, client: LabClientView, lang: Lang): Trouble {
-  const messages = MESSAGES[lang];
-  const wait = waitOf(view, client.id);
-  const denial = client.standing === "stale-holder" && replacedDenial(view, client, lang);
-  if (denial) return { denial };
+  if (standing === "stale-holder" && replaced !== undefined && !hasExpired)
+    return { denial: messages.onReplaced(replaced) };
   if (isWaitingForCopy(view, client)) {
     const isBlocked = wait !== undefined && view.at >= wait.sentAt + quietSpan(view);
     return { short: isBlocked ? messages.blocked : [] };

@@ -24,7 +24,6 @@ import {
   deadlineIn,
   isRunning,
   keyOn,
-  namedInstead,
   primaryFault,
   primaryOf,
   redisOf,
@@ -86,7 +85,7 @@ export function redisKey(view: Mirror, write: RedisWrite, lang: Lang): KeyConten
         };
   // A server that is down counts no time and grants nothing, so its card only records what it last had.
   const words = isGone ? { ...running, timer: [""], left: messages.beforeCrash } : running;
-  const holds = place !== undefined && !isGone && namedInstead(view) === null;
+  const holds = place !== undefined && !isGone;
   const rank = holds ? stack.holder : "";
   return {
     ...lease,
@@ -113,14 +112,12 @@ export function redisStore(view: Mirror, keys: readonly KeyContent[], language: 
   const { lang } = language;
   const { holder, singleAbout } = PICTURE_MESSAGES[lang];
   const member = primaryOf(view);
-  const { storeDown, storeReplaced } = REDIS_MESSAGES[lang];
   const isGone = primaryFault(view) === "down";
-  const isReplaced = replacedPrimaries(view).includes(member);
   return {
     member,
     title: PICTURE_MESSAGES[lang].storeOf(member),
-    status: isGone ? storeDown(member) : isReplaced ? storeReplaced(member) : [""],
-    isBehind: isGone || isReplaced,
+    status: isGone ? REDIS_MESSAGES[lang].storeDown(member) : [""],
+    isBehind: isGone,
     content(lab, chain) {
       const write = writeOf(view, chain?.legs ?? []);
       const isDeleted = keys.length === 0 && write?.effect === "delete" && write.server === member;

@@ -33,17 +33,17 @@ function store({
   },
   truth,
 }: Known): Claim[] {
-  const isPrimarys = truth.server(member)?.isPrimary === true || truth.servers.every(({ isPrimary }) => !isPrimary);
+  const isPrimarys = member === truth.deciding || truth.selfStyledLeaders.length === 0;
   const isFailover = /^(?:The primary|The sentinel cannot|n\d is (?:the new|a replica))/.test(title);
   const [about = ""] = model.lanes.about;
   return [
-    [`${member}’s store is a primary’s`, isPrimarys],
+    [`${member}’s store is the deciding primary’s`, isPrimarys],
     [`the store has the key of “${keys[0]?.letter}”`, keys[0]?.letter === truth.ownerOn(member)],
     [`“${title}” tells the event of its steps`, chain === null || isFailover === (chain.kind === "failover")],
     [`“${title}” is explained by its own takeover`, !title.includes("the new primary") || !detail.includes("sentinel")],
     [
       `${member}’s key: ${keys[0]?.holds ? "holder" : "no holder"}, ${keys[0]?.draining ? "timed" : "not timed"}`,
-      truth.crashed.has(member) ? !keys[0]?.holds && !keys[0]?.draining : !keys[0]?.holds || !truth.isReplaced(member),
+      !truth.crashed.has(member) || (!keys[0]?.holds && !keys[0]?.draining),
     ],
     [about, about.includes("WAIT") === truth.waitsFor > 0],
   ];
@@ -112,18 +112,13 @@ function holdersOf(truth: RedisTruth, who: string): string[] {
 
 /** A client that is wrong, although a primary has its key, must be told which one, unless the key ran out. */
 function replacedStamps({ shown: { cards, store: shown }, truth }: Known): Claim[] {
-  return cards.flatMap(({ name, stamp, isJudged, hasPadlock, card }): Claim[] => {
-    const deciding = truth.isReplaced(shown.member ?? "") ? truth.named : shown.member;
-    if (hasPadlock && card.isTrue && deciding !== shown.member)
-      return [
-        [`${name} holds the lock on ${deciding}`, truth.keyOn(deciding ?? "")?.value === truth.identities.get(name)],
-      ];
+  return cards.flatMap(({ name, stamp, isJudged }): Claim[] => {
     if (!isJudged || stamp === null || stamp.isTrue) return [];
     const [words = ""] = stamp.wordings;
     const value = truth.identities.get(name);
     const copy = truth.changes.findLast((change) => change.value === value && change.server === shown.member);
     const hasRunOut = timeOf(copy?.expireAt ?? Infinity) <= truth.at;
-    const replaced = hasRunOut ? undefined : holdersOf(truth, name).find((id) => id !== deciding);
+    const replaced = hasRunOut ? undefined : holdersOf(truth, name).find((id) => id !== shown.member);
     return [[`${name}’s stamp: ${words}`, /on (n\d), a replaced primary/.exec(words)?.[1] === replaced]];
   });
 }

@@ -159,12 +159,16 @@ const SETBACKS: readonly Rule<RedisTruth>[] = [
 ];
 
 export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
-  [/The primary, (n\d), is down/, (facts, id) => facts.truth.crashed.has(id) && primaries(facts).length === 0],
+  [
+    /The primary, (n\d), is down/,
+    (facts, id) => facts.truth.crashed.has(id) && primaries(facts).every((one) => facts.truth.isReplaced(one)),
+  ],
   [/The primary, (n\d), is paused/, (facts, id) => facts.truth.paused.has(id) && leads(facts, id)],
   [
     /(n\d) is a replica again, so there is no primary/,
     (facts, id) => replicas(facts).includes(id) && primaries(facts).length === 0,
   ],
+  [/(n\d) is a replica again/, (facts, id) => replicas(facts).includes(id) && facts.truth.deciding === id],
   [/The sentinel cannot reach (n\d)/, ({ truth }, id) => !truth.isLinked("s1", id)],
   [
     /The only server is (down|paused)/,
@@ -242,14 +246,7 @@ export const REDIS_RULES: readonly Rule<RedisTruth>[] = [
     /(n\d) is left as the primary, without a failover/,
     (facts, id) => leads(facts, id) && !isLastPromoted(facts, id) && !facts.truth.isReplaced(id),
   ],
-  [/(n\d) had been replaced, and is now down/, ({ truth }, id) => truth.crashed.has(id) && (truth.named ?? id) !== id],
   [/(n\d) has been replaced, but still acts as a primary/, ({ truth }, id) => truth.isReplaced(id)],
-  [
-    /The sentinel still names (n\d)(?:, which is (down|a replica again))?/,
-    (facts, id, how) =>
-      facts.truth.named === id &&
-      (!how || (how === "down" ? facts.truth.crashed.has(id) : replicas(facts).includes(id))),
-  ],
   [/(n\d) was left with (\w’s (?:old )?key)/, has],
   [/The other primary had (.+), but (n\d) did not/, (facts, key, id) => lacked(facts, id, key)],
   [

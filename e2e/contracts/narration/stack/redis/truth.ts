@@ -128,20 +128,23 @@ export class RedisTruth extends Truth {
     return this.turns.findLast(({ what }) => what === "primary replicaof")?.server;
   }
 
-  /** Whether a server acts as a primary, although the sentinel has chosen another since. */
+  /** The server that was promoted last. Once that is no primary, only the sentinel's choice can take its place. */
+  get deciding(): string {
+    const { promoted = "n1", named = "n1" } = this;
+    return !this.server(promoted)?.isPrimary && this.server(named)?.isPrimary ? named : promoted;
+  }
+
+  /** Whether a server acts as a primary, although another has been promoted since. */
   isReplaced(id: string): boolean {
-    const { promoted = id, named = id } = this;
-    return this.server(id)?.isPrimary === true && (this.server(promoted)?.isPrimary ? promoted : named) !== id;
+    return this.server(id)?.isPrimary === true && this.deciding !== id;
   }
 
   override get selfStyledLeaders(): string[] {
     return this.servers.flatMap(({ id, isPrimary }) => (isPrimary ? id : []));
   }
 
-  /** A replaced primary decides only while no other one is up. */
   override get decidingLeader(): string | undefined {
-    const running = this.selfStyledLeaders.filter((id) => this.runs(id));
-    return running.find((id) => id === this.promoted) ?? running[0];
+    return this.selfStyledLeaders.find((id) => id === this.deciding && this.runs(id));
   }
 
   /** Whether a key is past its TTL, or past the time in its value. Redis deletes such a key only later, if ever. */
@@ -153,9 +156,8 @@ export class RedisTruth extends Truth {
 
   override get takenOverAt(): number {
     const primaries = this.turns.filter(({ what }) => what.startsWith("primary"));
-    // A former primary that restarts beside its successor takes nothing over.
-    const isBeside = ({ server }: Turn): boolean =>
-      server !== this.promoted && this.server(this.promoted ?? "")?.isPrimary === true;
+    // A former primary that restarts takes nothing over.
+    const isBeside = ({ server }: Turn): boolean => server !== this.promoted && server !== this.deciding;
     return primaries.findLast((turn) => !isBeside(turn))?.at ?? 0;
   }
 
@@ -189,7 +191,6 @@ export class RedisTruth extends Truth {
       this.changes.push({ server, at, owner: this.#ownerOf(this.reported.get(server), server), why: event.why });
       this.reported.delete(server);
     }
-    if (event.type === "booted" && server === "s1") this.named = undefined;
     if (event.type === "sentinel-loaded") this.named = event.primary;
     if (event.type === "sentinel-switch") this.named = event.to;
     if (event.type === "redis-role") this.#addTurn(server, `${event.role} ${event.why.rule}`, at);
