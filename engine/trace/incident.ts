@@ -92,10 +92,10 @@ function lockOutcome(
   const hold = holds.findLast((one) => !one.isLease && covers(one, stall.from));
   if (hold?.client == null) return null;
   const { client, to, ending } = hold;
-  if (to !== null && to <= at && ending !== "released") return { is: "lost", client };
   // The last instant of the stall, because the commit that ends it may be that of an unlock.
   const end = Math.min(at, (stall.to ?? Infinity) - 1);
-  if (!covers(hold, end)) return null;
-  const believes = spans.some((span) => span.kind === "holder" && span.process === client && covers(span, end));
-  return { is: believes ? "kept" : "assigned", client };
+  if (spans.some((span) => span.kind === "holder" && span.process === client && covers(span, stall.from) && covers(span, end)))
+    return { is: "kept", client };
+  if (to !== null && to <= at && ending !== "released") return { is: "lost", client };
+  return covers(hold, end) ? { is: "assigned", client } : null;
 }

@@ -35,6 +35,8 @@ export interface StepNews {
 }
 
 export interface LiveDetails {
+  /** It replaces the system's headline, and has the rules that no first picture needs. */
+  readonly headline?: HeadlineOf;
   /** Null if nothing is followed, or if the view no longer has it. */
   readonly followed: (view: Mirror, model: StackModel, language: Language) => FollowedText | null;
   readonly step: (step: TakenStep, lang: Lang) => StepNews | null;

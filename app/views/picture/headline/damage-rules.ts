@@ -1,4 +1,4 @@
-/** The headline's rules for a lock that has failed. `lock-headline.ts` gives their order. */
+/** The headline's rules for a lock that has failed. `lock-order.ts` gives their order. */
 import { clientName, type Micros, SECOND } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";

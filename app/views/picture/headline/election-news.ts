@@ -6,7 +6,6 @@ import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clusterOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
 import { hasChangedLeader } from "../systems/raft/choose-chain.ts";
 import { splitVoteOf } from "../systems/raft/split-vote.ts";
-import { faultsText, inOneLine } from "./trouble.ts";
 import type { Chain } from "../model/chain.ts";
 import { isHandover } from "../systems/raft/chains.ts";
 import { causeOf } from "../systems/raft/election-cause.ts";
@@ -80,7 +79,7 @@ function challengeNews(view: Mirror, language: Language, chain: Chain | null): E
   if (leader) return { title: handover(leader, candidate), detail: handoverStalls, wonAt: null };
   const isOpen = view.candidacies.some((one) => one.candidate === candidate && one.outcome === "open");
   if (view.status.leader === null || !isOpen) return null;
-  return { title: election(candidate), detail: faultsText(view, language), wonAt: null };
+  return { title: election(candidate), detail: diskNews(view, language)?.detail ?? "", wonAt: null };
 }
 
 /** Null on other systems than etcd, and until the first leader is gone. */
@@ -98,7 +97,7 @@ export function electionNews(view: Mirror, language: Language, chain: Chain | nu
     const detail = view.violation === null ? messages.restarted : messages.restartedOnly;
     return { title: messages.elected(status.leader, status.term), detail, wonAt };
   }
-  const stuck = inOneLine([view.lab && faultsText(view, language), messages.stuck], language);
+  const { stuck } = messages;
   const isStranded = status.is === "leaderPaused" && !view.status.hasQuorum;
   if (status.is.startsWith("majority") || isStranded) return { title: messages.noQuorum, detail: stuck, wonAt: null };
   const open = view.candidacies.filter(

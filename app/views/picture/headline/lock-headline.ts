@@ -1,39 +1,42 @@
-/** The order of the headline's rules in a run with lock clients. */
-import { present } from "../../../../engine/index.ts";
-import { factsOf, firstOf, type HeadlineOf, slowDisk } from "./choose.ts";
-import * as damage from "./damage-rules.ts";
-import * as lock from "./lock-rules.ts";
-import type { Rule } from "./rule.ts";
-import { stoppedSteps } from "./step-rules.ts";
-import { harmlessLoss, strandedWrite } from "./stranded-rules.ts";
-import { faultUnderLock, stallUnderLeader } from "./trouble-rules.ts";
+/** The headline of a run with lock clients, with its rules for the faults of etcd's members. */
+import { stallNews } from "../../stage/waits/stalls.ts";
+import type { HeadlineOf } from "./choose.ts";
+import { lockHeadlineWith } from "./lock-order.ts";
+import type { LockFacts } from "./lock-rules.ts";
+import type { Headline } from "./rule.ts";
+import { stated } from "./stated.ts";
+import { freshAftermath, riskText, stallUnderLeader } from "./trouble-rules.ts";
+import { faultsText, inOneLine } from "./trouble.ts";
 
-const RULES: readonly Rule<lock.LockFacts>[] = [
-  // A fault has caught a write on its way.
-  strandedWrite,
-  // This only replaces the detail.
-  stoppedSteps,
-  // Something has been damaged.
-  damage.refusedWrite,
-  damage.pastDamage,
-  damage.wrongBelievers,
-  lock.setback(),
-  harmlessLoss,
-  // Nothing can commit.
+/** A paused member looks connected, so the faults stand before what follows from a missing quorum. */
+function faultsWithoutQuorum({ view, language, election }: LockFacts, rest: () => Headline): Headline | null {
+  if (election?.wonAt !== null || view.status.hasQuorum) return null;
+  const usual = rest();
+  return { ...usual, detail: inOneLine([faultsText(view, language), usual.detail], language) };
+}
+
+/** The cost of a stall takes the place of the election's result and of the lock's usual state. */
+function costUnderLock(facts: LockFacts, rest: () => Headline): Headline | null {
+  const news = freshAftermath(facts);
+  if (news === null) return null;
+  const usual = rest();
+  const { topic, event } = usual;
+  // A key that blocks the lock in vain is trouble too, and keeps the title.
+  if (topic === "lock" && ["abandoned", "dead"].includes(facts.summary.verdict.is)) return { ...usual, detail: news.detail };
+  const isResult = event !== undefined && event === facts.election?.title;
+  return isResult || (topic === "lock" && stallNews(facts.view, facts.language) === null) ? news : null;
+}
+
+/** A lock's usual state keeps the title, and the fault stands under it. */
+function faultUnderLock(facts: LockFacts, rest: () => Headline): Headline | null {
+  const detail = facts.chain === null ? riskText(facts) : "";
+  const usual = detail === "" ? null : rest();
+  return usual?.isRunOn ? { ...usual, ...stated(usual, facts.language.lang), isRunOn: false, detail } : null;
+}
+
+export const lockHeadline: HeadlineOf = lockHeadlineWith([
   stallUnderLeader,
-  slowDisk,
-  lock.costUnderLock,
-  lock.twoLeaders,
-  lock.electionUnderLock,
-  // Something is happening, or has just happened.
-  lock.catchingUpUnderLock,
-  lock.handover,
-  lock.failedAttempt,
-  lock.expiredHolder,
-  // The state of things.
+  faultsWithoutQuorum,
+  costUnderLock,
   faultUnderLock,
-  lock.lockState,
-];
-
-export const lockHeadline: HeadlineOf = (...given) =>
-  firstOf(RULES, present(lock.lockFactsOf(factsOf(...given)), "lock clients"));
+]);

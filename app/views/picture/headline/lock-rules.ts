@@ -1,4 +1,4 @@
-/** The headline's rules for a run with lock clients. `lock-headline.ts` gives their order. */
+/** The headline's rules for a run with lock clients. `lock-order.ts` gives their order. */
 import { clientName, isDown, type LabView, type Leg, type Micros, type ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { entryOf } from "../systems/etcd/write-chain.ts";
@@ -17,7 +17,6 @@ import { stateText } from "./lock-text.ts";
 import type { Facts, Headline, Rule } from "./rule.ts";
 import { catchingUp, hasStopped } from "./step-rules.ts";
 import type { LockSummary } from "./summary.ts";
-import { freshAftermath } from "./trouble-rules.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -88,16 +87,6 @@ export function failedAttempt({ view, lab, language, chain }: LockFacts, rest: (
   return wanted
     ? { title: MESSAGES[language.lang].fails(who), detail, topic: "lock", isReason: true }
     : { ...rest(), detail, isRunOn: false, isReason: true };
-}
-
-/** The cost of a stall takes the place of the election's result and of the lock's usual state. */
-export function costUnderLock(facts: LockFacts, rest: () => Headline): Headline | null {
-  const news = freshAftermath(facts);
-  if (news === null) return null;
-  const { topic, event } = rest();
-  const isRoutine =
-    event === facts.election?.title || (topic === "lock" && stallNews(facts.view, facts.language) === null);
-  return isRoutine ? news : null;
 }
 
 /** A leader that is cut off does not hear of its successor. */

@@ -147,10 +147,7 @@ it.each<[Facts, string]>([
     "The cluster has no leader. | An fsync takes up to 3 s on n2 and n3. | ",
   ],
   [{ n1: PAUSED, leader: null }, `The leader, n1, is paused. | ${WAITING}`],
-  [
-    { n1: PAUSED, n2: PAUSED, leader: null, hasQuorum: false },
-    `The cluster has no quorum. | n1 and n2 are paused. ${STUCK}. | `,
-  ],
+  [{ n1: PAUSED, n2: PAUSED, leader: null, hasQuorum: false }, `The cluster has no quorum. | ${STUCK}. | `],
   [
     { n1: CRASHED, n2: CRASHED, leader: null, ...LEASED },
     `The cluster has no quorum. | ${STUCK}, even if its lease runs out. | `,

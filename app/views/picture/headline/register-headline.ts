@@ -1,4 +1,9 @@
 /** The headline of Raft's own picture. The steps under it say what a request does, so the title is about the cluster. */
+import type { Language } from "../../../i18n/language.ts";
+import { defineMessages } from "../../../i18n/messages.ts";
+import { formatRoughSpan } from "../../../i18n/span.ts";
+import { lastActionAt } from "../../../shared/view/last-action.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
 import { clusterOf, confPlaceOf } from "../../../shared/view/facts.ts";
 import { describeUncommitted } from "../../stage/raft/uncommitted.ts";
 import { isCommitted } from "../model/chain.ts";
@@ -9,6 +14,19 @@ import { headline } from "./cluster-status.ts";
 import { headlineDetails } from "./cluster-text.ts";
 import { raftTitle } from "./raft-title.ts";
 import { describeViolation } from "./violation.ts";
+
+const MESSAGES = defineMessages({
+  en: { stalled: (time: string) => `no write could commit for ${time}` },
+  zh: { stalled: (time) => `写入曾有 ${time} 无法提交` },
+});
+
+/** The cost of the last stall, from its end until the user's next fault or request. */
+function stallText(view: Mirror, language: Language): string | null {
+  const { from = 0, to = null } = [...view.cost.stalls.values()].at(-1) ?? {};
+  const askedAt = [...view.clients.values()].map(({ requests }) => requests.at(-1)?.askedAt ?? 0);
+  if (to === null || Math.max(lastActionAt(view), ...askedAt) > to) return null;
+  return MESSAGES[language.lang].stalled(formatRoughSpan(language, to - from));
+}
 
 export const registerHeadline: HeadlineOf = (view, language, { chain } = {}) => {
   const head = headline(clusterOf(view));
@@ -29,6 +47,7 @@ export const registerHeadline: HeadlineOf = (view, language, { chain } = {}) => 
     title: split === null ? title : REGISTER_MESSAGES[language.lang][split.isOver ? "wasSplit" : "split"](split.needed),
     detail: [
       headlineDetails(language, { ...head, commit }),
+      chain === null && stallText(view, language),
       describeUncommitted(language, view, open, chain?.kind === "write" ? chain.entry?.term : undefined),
     ]
       .filter(Boolean)

@@ -78,7 +78,7 @@ function chosenFor({ won, queued, has, refused, expires, watchers = [], ...facts
   return `${title} | ${detail}`.replaceAll("\u00a0", " ");
 }
 
-const IDLE = /^The store is at revision 7\. \| Every change/;
+const IDLE = /^n1 leads, and no member has a fault\. \| The cluster can lose one voter/;
 const PUT = /puts k{23}… = “v”\. \| That is revision 7\.$/;
 const crashed = (...ids: string[]) =>
   byId(
@@ -158,7 +158,7 @@ it.each([
   ["version", "etcdctl ran “version”."],
   ["member list", "n1 has answered etcdctl’s “member list”."],
   ["compaction 2", "History is compacted to revision 2."],
-  ["watch a", "etcdctl is running “watch a”."],
+  ["watch a", "etcdctl puts a = “1”."],
   ["auth enable", "etcdctl’s “auth enable” failed."],
   ["compaction 99", "etcdctl’s “compaction 99” failed."],
   ["ptu a 1", "etcdctl’s “ptu a 1” failed."],
@@ -171,5 +171,5 @@ it.each([
   const scripted = await ScriptedRun.of("run etcd services=off; at 3; type put a 1; at 3.5");
   await scripted.do(`type ${line}`);
   await scripted.do("at 3.8");
-  expect(describeStack(scripted.view, "en")[0]?.split(" | ")[0]).toBe(title);
+  expect(describeStack(scripted.view, "en")[0]?.split(" |")[0]).toBe(title);
 });

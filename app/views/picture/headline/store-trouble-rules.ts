@@ -79,7 +79,7 @@ export function freshOutcome(facts: StoreFacts): Headline | null {
 export function memberFault(facts: StoreFacts): Headline | null {
   const { process = null } = lastAction(facts.view) ?? {};
   const isOfClient = process !== null && !facts.view.members.has(process);
-  return (isOfClient ? comingExpiry(facts) : null) ?? standingFault(facts);
+  return isOfClient && comingExpiry(facts) !== null ? null : standingFault(facts);
 }
 
 /** An incident that is over stays until the user does something else, however much routine follows it. */

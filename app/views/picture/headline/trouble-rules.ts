@@ -5,7 +5,6 @@ import { confOf } from "../../../shared/view/facts.ts";
 import { lastAction } from "../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import type { Facts, Headline } from "./rule.ts";
-import { stated } from "./stated.ts";
 import { costText, faultsText, incidentOf, inOneLine, isStalled, outcomeText, recoveredAt } from "./trouble.ts";
 
 const MESSAGES = defineMessages({
@@ -88,11 +87,4 @@ export function standingFault(facts: Facts): Headline | null {
   const { view, language } = facts;
   // A slow disk that has not been used yet is no part of the last incident.
   return title === "" ? null : { title, detail: (incidentOf(view)?.to === null && costText(view, language)) || "" };
-}
-
-/** A lock's usual state keeps the title, and the fault stands under it. */
-export function faultUnderLock(facts: Facts, rest: () => Headline): Headline | null {
-  const detail = facts.chain === null ? riskText(facts) : "";
-  const usual = detail === "" ? null : rest();
-  return usual?.isRunOn ? { ...usual, ...stated(usual, facts.language.lang), isRunOn: false, detail } : null;
 }

@@ -6,6 +6,7 @@ import {
   type LogEntryView,
   type Micros,
   MS,
+  type ProcessId,
   SECOND,
 } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -57,6 +58,8 @@ export interface Chain {
   readonly entry: LogEntryView | undefined;
   /** Its request was carried out, but its condition was false. */
   readonly isInVain?: boolean;
+  /** The member whose fault has caused an election. */
+  readonly culprit?: ProcessId | undefined;
 }
 
 /** A chain that is over stays this long. */

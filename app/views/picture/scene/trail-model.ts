@@ -1,7 +1,7 @@
 /** The numbered trail of a write, a read or an expiry. With it, a still explains as much as the motion. */
 import { entryId, type Leg, type LegKind } from "../../../../engine/index.ts";
 import { runsRaft } from "../../../shared/view/facts.ts";
-import { changesLeader, currentStep, ofKind, type StepName } from "../model/chain.ts";
+import { type Chain, changesLeader, currentStep, ofKind, type StepName } from "../model/chain.ts";
 import { type Hop, hopOf } from "../model/hops.ts";
 import { along, endOf, lengthOf, nearestOn, type Path, type Point, upTo } from "../marks/geometry.ts";
 import { copyBreakOf, routeOf } from "./hop-routes.ts";
@@ -46,6 +46,7 @@ const LEGS: Partial<Record<StepName, readonly LegKind[]>> = {
 
 export function trailOf(scene: SceneContent): Trail | null {
   const { chain, view } = scene;
+  if (chain?.culprit !== undefined) return causeMark(scene, chain);
   if (chain === null || changesLeader(chain.kind) || chain.kind === "catch-up") return null;
   // While a leader waits for its disk, that is the cause, and the trail of the stuck request gives way to it.
   if (scene.members.some(({ look, sync }) => sync?.isSilent && (look === "leader" || look === "isolated"))) return null;
@@ -72,6 +73,14 @@ export function trailOf(scene: SceneContent): Trail | null {
     if (point !== null) numbers.push({ ...point, n: i + 1, isFailed });
   }
   return { id: chain.id, lines, numbers };
+}
+
+/** An election has no lines. Its first number stands at the member whose fault has caused it. */
+function causeMark({ layout, members }: SceneContent, { id, culprit }: Chain): Trail | null {
+  const lane = members.findIndex((member) => member.id === culprit);
+  if (lane < 0) return null;
+  const { x, y } = laneAt(layout, lane).disc;
+  return { id, lines: [], numbers: [{ n: 1, isFailed: false, x: x - layout.radius - 14, y }] };
 }
 
 /** An entry is lost because a later leader lacks it, so only the copy that was meant for that member explains the loss. */

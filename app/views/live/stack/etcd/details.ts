@@ -1,11 +1,13 @@
-/** Says what a step did to etcd. */
+/** Says what a step did to etcd, and what its faults have cost. */
 import { clientName } from "../../../../../engine/index.ts";
 import { hasLock } from "../../../stage/lock/card-model.ts";
+import { lockHeadline } from "../../../picture/headline/lock-headline.ts";
 import { isApplied } from "../../../picture/model/chain.ts";
 import { ETCD_PROGRAMS } from "../../../picture/systems/etcd/programs.ts";
 import { setbackOf } from "../../../stage/waits/setbacks.ts";
 import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
 import { detailsOf, type OwnDetails } from "../frame/details.ts";
+import type { LiveDetails } from "../live-system.ts";
 import { followedText } from "./followed-text.ts";
 
 const stepEffect: OwnDetails["stepEffect"] = ({ before, after, client: id }, lang) => {
@@ -39,4 +41,9 @@ const stepRemark: OwnDetails["stepRemark"] = ({ before, after, client: id }, lan
   return [reason, election].filter(Boolean).join(" ") || null;
 };
 
-export default detailsOf({ programs: ETCD_PROGRAMS, followedText, stepEffect, stepRemark });
+const details: LiveDetails = {
+  ...detailsOf({ programs: ETCD_PROGRAMS, followedText, stepEffect, stepRemark }),
+  headline: lockHeadline,
+};
+
+export default details;

@@ -2,7 +2,7 @@ import type { EtcdView } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
-import { lockHeadline } from "../../../picture/headline/lock-headline.ts";
+import { lockHeadlineWith } from "../../../picture/headline/lock-order.ts";
 import { defaultMember, latestLeader, storeOf } from "../../../picture/systems/etcd/member-store.ts";
 import { ETCD_PROGRAMS } from "../../../picture/systems/etcd/programs.ts";
 import { etcdStack } from "../../../picture/systems/etcd/stack.ts";
@@ -17,7 +17,7 @@ export interface EtcdLayers extends LayerProps {
 
 export const LIVE_ETCD: LiveSystem = {
   stack: etcdStack,
-  headline: lockHeadline,
+  headline: lockHeadlineWith([]),
   programs: ETCD_PROGRAMS,
   loadDetails: () => import("./details.ts"),
   storeMenu: (view, { store }, lang) => ({

@@ -4,6 +4,7 @@ import type { Headline } from "../../../picture/headline/rule.ts";
 import { stated, statedSteps } from "../../../picture/headline/stated.ts";
 import { type Chain, currentStep } from "../../../picture/model/chain.ts";
 import type { Incident } from "../../../picture/scene/incident.ts";
+import { LOCK_MESSAGES } from "../../../stage/lock/messages.ts";
 import type { StepNote } from "../../debugger/step-note.ts";
 import type { FollowedText, StepNews } from "../live-system.ts";
 import type { LayerProps } from "../use-layers.ts";
@@ -23,6 +24,8 @@ export interface HeadText extends FollowedText, Pick<Headline, "topic"> {
   readonly chain?: Chain;
   /** The detail is shown beside the stages, which otherwise take its place. */
   readonly isReason?: boolean;
+  /** A sentence with an election's cause, to stand before the title. */
+  readonly cause?: string;
 }
 
 interface Known extends HeadFacts {
@@ -52,7 +55,9 @@ function usualText({ layers: { model }, chain, incident, headline }: HeadFacts, 
   if (incident !== null) return { ...text, stages: stepsOf(incident) };
   if (chain === null) return text;
   const stages = statedSteps(headline, chain, model.steps);
-  return { ...text, chain, stages, isReason, ...(chain.entry && { entry: chain.entry }) };
+  const { stop, space } = LOCK_MESSAGES[lang];
+  const cause = chain.culprit && stages[0] && stages[0].text + stop + space;
+  return { ...text, chain, stages, isReason, ...(chain.entry && { entry: chain.entry }), ...(cause && { cause }) };
 }
 
 function stepsOf({ rows }: Incident): NonNullable<HeadText["stages"]> {

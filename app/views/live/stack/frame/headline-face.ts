@@ -17,7 +17,7 @@ export interface HeadlineRoom {
 }
 
 export interface HeadlineFace {
-  readonly title: { readonly type: Type; readonly room: number; readonly lines: number };
+  readonly title: { readonly text: string; readonly type: Type; readonly room: number; readonly lines: number };
   readonly detail: { readonly type: Type; readonly room: number };
   readonly steps: StepsFace | null;
   /** The actions stand under the steps. */
@@ -41,7 +41,7 @@ const ACTION_GAP = 16;
 const ASIDE_GAP = 16;
 
 export function headlineFace(ruler: Ruler, text: HeadText, room: HeadlineRoom): HeadlineFace {
-  const { title, detail, stages, chain, isReason = false } = text;
+  const { detail, stages, chain, cause, isReason = false } = text;
   const { measures, width, actions, suggestion, asideWidth } = room;
   const { line: size, lines } = measures;
   const titleType: Type = { size: measures.title, weight: 700 };
@@ -57,6 +57,9 @@ export function headlineFace(ruler: Ruler, text: HeadText, room: HeadlineRoom): 
   const lineWidth = stages
     ? needs(worded ? "all" : "current")
     : actionsWidth + reasonWidth + ruler.roomFor(detail || suggestion, lineType);
+  // Where only the current step has words, the title keeps an election's cause in sight.
+  const hidesCause = cause !== undefined && !worded && stages?.[0]?.state === "done";
+  const title = hidesCause ? cause + text.title : text.title;
 
   const beside = width - (asideWidth ?? 0) - ASIDE_GAP;
   const aside = asideWidth === null ? null : asideRow(beside, ruler.roomFor(title, titleType), lineWidth, measures);
@@ -84,7 +87,7 @@ export function headlineFace(ruler: Ruler, text: HeadText, room: HeadlineRoom): 
       ? onTwoLines(ruler, title, titleType, { width: titleRoom, height: titleHeight })
       : ruler.shrink(title, titleType, titleRoom);
   return {
-    title: { type, room: titleRoom, lines: titleLines },
+    title: { text: title, type, room: titleRoom, lines: titleLines },
     detail: { type: detailType, room: detailRoom },
     steps,
     hasActionRow,

@@ -43,7 +43,7 @@ interface Props extends FrameProps {
 
 export function HeadlineRow({ text, question, suggestion, actions = [], ...frame }: Props) {
   const { measures, width, aside: offered, canAct } = frame;
-  const { title, detail, stages, chain, entry, isAlarm, isReason = false } = text;
+  const { detail, stages, chain, entry, isAlarm, isReason = false } = text;
   const { title: titleSize, line: size } = measures;
   const lang = useLang();
   const face = headlineFace(useRuler(), text, {
@@ -65,10 +65,10 @@ export function HeadlineRow({ text, question, suggestion, actions = [], ...frame
       <div data-headline="">
         <h2
           style={{ fontSize: rem(face.title.type.size), maxWidth: rem(face.title.room), "--size": rem(titleSize) }}
-          title={title}
+          title={face.title.text}
           data-wraps={flag(face.title.lines > 1)}
         >
-          {title}
+          {face.title.text}
         </h2>{" "}
         <p
           className={stages && !isReason ? "sr-only" : undefined}

@@ -25,7 +25,10 @@ export function LockStack({ system, ...props }: FrameProps & { readonly system: 
   const inServers = useCause(layers);
   // The servers have no part in a stale write.
   const cause = incident === null ? inServers : { chain: null, hops: [], hasIncident: true };
-  const headline = system.headline(layers.view, language, { chain: cause.chain, incident: incident?.write ?? null });
+  const headline = (layers.details?.headline ?? system.headline)(layers.view, language, {
+    chain: cause.chain,
+    incident: incident?.write ?? null,
+  });
   return (
     <Column {...props} layers={layers} chain={cause.chain} headline={headline} incident={incident}>
       {(room) => <LockPicture {...{ layers, lab, cause, room }} />}

@@ -2,6 +2,7 @@
 import { type Leg, tablesOf } from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, hasArrived, isCommitted, isQuiet, ofKind, type StepName, stepsOf } from "../../model/chain.ts";
+import { causeOf, culpritOf } from "./election-cause.ts";
 import { splitVoteOf } from "./split-vote.ts";
 
 export const isHandover = ([first]: readonly Leg[]): boolean =>
@@ -35,6 +36,7 @@ export function electionChain(view: Mirror, legs: readonly Leg[]): Chain {
     ),
     legs,
     entry,
+    culprit: culpritOf(causeOf({ legs }, view)),
   };
 }
 

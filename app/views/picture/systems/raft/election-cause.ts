@@ -1,5 +1,6 @@
 /** Finds the cause of the election whose steps are shown, and words it as their first. */
 import { causeAt, causeWords, type ElectionCause, PAST, PRESENT } from "../../../../../engine/api/incidents.ts";
+import type { ProcessId } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages, inLang } from "../../../../i18n/messages.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -10,6 +11,14 @@ const MESSAGES = defineMessages({ en: { lateVotes: "votes come back too late" },
 export function causeOf({ legs: [first] }: Pick<Chain, "legs">, { cost, status }: Mirror): ElectionCause | undefined {
   if (first !== undefined) return causeAt(cost.causes.values(), first.start, first.from);
   return [...cost.causes.values()].findLast(({ candidate, at }) => candidate === null && at >= status.since);
+}
+
+/** Late votes are no one member's fault. */
+export function culpritOf(cause: ElectionCause | undefined): ProcessId | undefined {
+  const [first] = cause?.obstacles ?? [];
+  if (first === undefined || cause?.hasLateVotes) return undefined;
+  const isOfRaiser = first.kind === "return" || (first.kind === "higher-term" && first.because === undefined);
+  return isOfRaiser ? first.others[0] : (cause?.leader ?? undefined);
 }
 
 /** Null if no cause is certain. */
