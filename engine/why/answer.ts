@@ -1,5 +1,6 @@
 /** The data types of "Why?" questions and their answers. The page turns them into text. */
 import type { Micros } from "../base/units.ts";
+import type { ElectionCause } from "../trace/election-cause.ts";
 import type { Note, ViolationView } from "../trace/view.ts";
 import type { ChartReader, Spot } from "./reader.ts";
 
@@ -73,6 +74,9 @@ export interface Sentences {
   freezes: WithSpan;
   cutFrom: WithTwoProcesses;
   messagesLost: WithTwoProcesses & { readonly count: number };
+  lossyLeader: WithProcess;
+  slowLeader: WithSpan;
+  lateVotes: None;
   silence: WithSpan;
   silenceFirst: WithSpan;
   triesAgain: WithSpan;
@@ -123,6 +127,8 @@ export type AnswerPhrase =
    */
   | { readonly kind: "event" | "title"; readonly event: number }
   | { readonly kind: "rule"; readonly note: Note }
+  /** The cause of an election, in the words of that election's first step. */
+  | { readonly kind: "cause"; readonly cause: ElectionCause }
   | { readonly kind: "breach"; readonly violation: ViolationView }
   | { readonly kind: "overlap"; readonly why: string };
 

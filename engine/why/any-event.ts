@@ -54,7 +54,7 @@ function quorumOf(reader: ChartReader, chain: readonly number[]): ExplanationSte
 function originOf(reader: ChartReader, chain: readonly number[]): (ExplanationStep | undefined)[] {
   const root = chain.at(-1) ?? 0;
   const timeout = timeoutBefore(reader, root);
-  if (timeout !== undefined) return [timeout.silencer, timeout.step];
+  if (timeout !== undefined) return [...timeout.causes, timeout.step];
   const asked = requestBefore(reader, chain[0] ?? 0);
   const span = reader.at(root) - reader.at(reader.cause(root));
   if (reader.type(root) === "woke" && span > 0)

@@ -4,7 +4,8 @@ import type { ChartBand } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { Note } from "../trace/view.ts";
 import { type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
-import { longestObstacle, outageStep, reconnectionStep, serversOf } from "./obstacles.ts";
+import { campaignCause, causeSteps, lastQuorum, stepDownCause, vacancyCause } from "./causes.ts";
+import { longestObstacle, reconnectionStep, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
 import type { ChartReader } from "./reader.ts";
 
@@ -14,7 +15,7 @@ const isTimeout = ({ what, figures }: Note): boolean =>
 const termIn = (place: unknown): number => Number.parseInt(String(place), 10);
 
 interface Timeout {
-  readonly silencer: ExplanationStep | undefined;
+  readonly causes: readonly (ExplanationStep | undefined)[];
   readonly step: ExplanationStep | undefined;
   readonly isFirst: boolean;
   /** When the last message that reset the timer was sent. */
@@ -36,36 +37,20 @@ export function timeoutBefore(reader: ChartReader, event: number): Timeout | und
     isFirst,
     since: reader.messageOf(reader.cause(woke))?.sentAt ?? from,
     step: stepAt(reader, woke, { kind, who: reader.id(lane), span: at - from }),
-    silencer: leadership && silenceCause(reader, leadership, lane, from, at),
+    causes: causeSteps(reader, campaignCause(reader, reader.id(lane), at)),
   };
-}
-
-function silenceCause(
-  reader: ChartReader,
-  leadership: ChartBand,
-  lane: number,
-  from: Micros,
-  to: Micros,
-): ExplanationStep | undefined {
-  const found = longestObstacle(reader, leadership.lane, [lane], { from, to });
-  return found ?? (leadership.to <= to ? endOf(reader, leadership) : undefined);
-}
-
-function endOf(reader: ChartReader, { ended, to }: ChartBand): ExplanationStep | undefined {
-  const down = reader.chart.bands.find((band) => band.kind === "down" && band.began === ended);
-  const noted = reader.notesIn(to, to).find(({ what }) => what === "stepped-down" || what === "higher-term");
-  return down === undefined ? stepAt(reader, noted?.event ?? ended) : outageStep(reader, down);
 }
 
 export function whyWon(reader: ChartReader, { event, process, figures }: Note): Reasons {
   const [who, term] = [process ?? "", Number(figures["term"])];
   const timeout = timeoutBefore(reader, event);
+  const causes = causeSteps(reader, campaignCause(reader, who, reader.at(event)));
   // Raft only stands in for an ensemble's protocol, so its timers and terms would be no true reason.
   if (reader.chart.account.isEnsemble)
     return {
       title: { kind: "whyLeads", who, term },
       gist: { kind: "elected" },
-      steps: [timeout?.silencer, stepAt(reader, event, { kind: "title", event })],
+      steps: [...causes, stepAt(reader, event, { kind: "title", event })],
       ends: [timeout ? [event, timeout.since] : [event]],
     };
   const along = reader.notesAlong(reader.chain(event, timeout?.step?.at));
@@ -75,7 +60,7 @@ export function whyWon(reader: ChartReader, { event, process, figures }: Note): 
   const wins = stepAt(reader, event, { kind: "wins", who, term, count: Number(figures["granted"]) });
   if (timeout === undefined) {
     const noted = along.findLast(({ what }) => what === "timeout-now-received")?.event ?? event;
-    const steps = [noted === event ? undefined : stepAt(reader, noted), wins];
+    const steps = [...causes, noted === event ? undefined : stepAt(reader, noted), wins];
     return { title, gist: { kind: "event", event: noted }, steps, ends: [[event]] };
   }
   // If both logs end in the same term, they did not decide the election and are not mentioned.
@@ -92,12 +77,7 @@ export function whyWon(reader: ChartReader, { event, process, figures }: Note): 
   return {
     title,
     gist: { kind: timeout.isFirst ? (theirs > ours ? "wonFirstNewer" : "wonFirst") : "wonLater" },
-    steps: [
-      timeout.silencer,
-      timeout.step,
-      ...(rival && !timeout.isFirst ? [stepAt(reader, rival.event)] : logs),
-      wins,
-    ],
+    steps: [...causes, timeout.step, ...(rival && !timeout.isFirst ? [stepAt(reader, rival.event)] : logs), wins],
     ends: [[event, timeout.since]],
   };
 }
@@ -105,17 +85,20 @@ export function whyWon(reader: ChartReader, { event, process, figures }: Note): 
 export function whyRefused(reader: ChartReader, note: Note): Reasons {
   const { event, process, figures } = note;
   const timeout = timeoutBefore(reader, event);
-  const causes = causesOf(reader, note);
+  const asked = reader.messageOf(reader.cause(event))?.sentAt ?? note.at;
+  const causes = timeout?.causes ?? causeSteps(reader, campaignCause(reader, String(figures["for"]), asked));
+  // The fault that cost the candidate an entry may also have cost it the heartbeats.
+  const grounds = groundsOf(reader, note).filter((step) => causes.every((cause) => cause?.at !== step?.at));
   return {
     title: { kind: "whyRefused", who: process ?? "", other: String(figures["for"]) },
     gist: { kind: "rule", note },
-    steps: [...(causes.length > 0 ? causes : [timeout?.silencer]), timeout?.step, stepAt(reader, event)],
+    steps: [...causes, ...grounds, timeout?.step, stepAt(reader, event)],
     ends: [[event, timeout?.since ?? note.at]],
   };
 }
 
 /** The reason for a refusal: the voter's earlier vote, or the log entry that the candidate lacks. */
-function causesOf(reader: ChartReader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
+function groundsOf(reader: ChartReader, { at, process, figures }: Note): (ExplanationStep | undefined)[] {
   if (figures["rule"] === "one-vote-a-term") {
     const isVote = (note: Note): boolean => note.what === "voted" || note.what === "became-candidate";
     const vote = reader
@@ -135,34 +118,40 @@ function causesOf(reader: ChartReader, { at, process, figures }: Note): (Explana
 export function whySteppedDown(reader: ChartReader, note: Note): Reasons {
   const { at, lane } = reader.spot(note.event);
   const from = reader.bandsAt(at - 1, "leader").find((band) => band.lane === lane)?.from ?? at;
-  const successor = reader.bandsAt(at, "leader").findLast((band) => band.lane !== lane);
-  const others = serversOf(reader, lane);
-  const fault =
-    longestObstacle(reader, lane, others, { from: at - 1, to: at }) ??
-    longestObstacle(reader, lane, others, { from, to: at });
+  const successor = reader.bandsAt(at, "leader").findLast((band) => band.lane !== lane && band.from > from);
   const message = reader.messageOf(reader.cause(note.event));
+  const cause =
+    successor && message
+      ? campaignCause(reader, reader.id(successor.lane), successor.from)
+      : stepDownCause(reader, reader.id(lane), at, message !== undefined);
+  // A return with a higher term already says that the member was reconnected.
   const noted =
-    message === undefined
+    message === undefined || (successor === undefined && cause?.obstacles[0]?.kind === "return")
       ? []
       : [successor && stepAt(reader, successor.began), reconnectionStep(reader, message.from, lane, { from, to: at })];
   return {
     title: { kind: "whySteppedDown", who: reader.id(lane) },
     gist: { kind: "rule", note },
-    steps: [fault, ...noted, stepAt(reader, note.event)],
+    steps: [...causeSteps(reader, cause), ...noted, stepAt(reader, note.event)],
     ends: [message === undefined ? [note.event] : [note.event, message.sentAt]],
   };
 }
 
 export function whyNoLeader(reader: ChartReader, at: Micros): Reasons {
-  const leadership = reader.chart.bands.findLast((band) => band.kind === "leader" && band.from <= at);
-  const notes = reader.notesIn(Math.min(leadership?.to ?? 0, at), at);
+  const led = lastQuorum(reader, at);
+  const notes = reader.notesIn(Math.min(led === undefined ? 0 : (led.to ?? at), at), at);
   const candidacy = notes.findLast(({ what }) => what === "became-candidate" || what === "became-pre-candidate");
   const { lost, faults } = quorumAt(reader, at);
-  const disks = slowDisks(reader, at);
-  const waiting = candidacy ? (disks.length > 0 ? "votesWaitForDisk" : "noMajorityYet") : "noTimerYet";
+  const campaign = candidacy && campaignCause(reader, candidacy.process ?? "", at);
+  // A member that was told to campaign does not explain where the last leader went.
+  const cause = campaign === undefined || campaign.is === "asked" ? vacancyCause(reader, led, at) : campaign;
+  const named = causeSteps(reader, cause);
+  const isNew = (step: ExplanationStep | undefined): boolean => named.every((one) => one?.at !== step?.at);
+  const causes = [...named, ...(lost ? faults.filter(isNew) : [])];
+  const disks = slowDisks(reader, at).filter(isNew);
+  const pending = disks.length > 0 ? "votesWaitForDisk" : cause?.hasLateVotes ? "lateVotes" : "noMajorityYet";
+  const waiting = candidacy ? pending : "noTimerYet";
   const { steps, ends } = candidacy === undefined ? nextTimer(reader, at) : voteTally(reader, candidacy, at);
-  const end = leadership && leadership.to <= at ? endOf(reader, leadership) : undefined;
-  const causes = [end, ...(lost || !end ? faults : [])];
   if (reader.chart.account.isEnsemble)
     return { title: { kind: "whyNoLeader" }, gist: lost ?? { kind: "notElectedYet" }, steps: causes, ends };
   return {

@@ -70,6 +70,9 @@ const says: PhraseStrings = {
     count === 1
       ? `A message from ${who} does not reach ${other}.`
       : `${count} messages from ${who} do not reach ${other}.`,
+  lossyLeader: ({ who }) => `${who}’s messages are lost.`,
+  slowLeader: ({ who, span }) => `${who}’s messages take ${span}.`,
+  lateVotes: () => "Votes come back too late: their candidate has already timed out.",
   silence: ({ who, span }) => `${who} hears no leader for ${span}, and asks for votes.`,
   silenceFirst: ({ who, span }) => `${who} hears no leader for ${span}. Its timer fires first.`,
   triesAgain: ({ who, span }) => `${who} has not won after ${span}, and asks again.`,
@@ -135,6 +138,7 @@ export const EN = {
   gets: (who: string, what: string, from: string) => `${who} gets “${what}” from ${from}.`,
   buffers: (who: string, what: string, from: string) => `“${what}” from ${from} waits for ${who} to resume.`,
   loses: (from: string, what: string, to: string, why: string) => `“${what}” from ${from} never reaches ${to}: ${why}.`,
+  sentence: (clause: string) => `${clause}.`,
   /** Short forms of common rules. The answer's last step gives their values. */
   rules: {
     "one-vote-a-term": "A server has one vote per term, and this one had already voted.",

@@ -1,9 +1,10 @@
 /** Describes a chart's events, faults and answers in the page's language. */
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
 import type { AnswerPhrase, ChartReader } from "../../../../engine/api/explain.ts";
+import { causeWords, PRESENT } from "../../../../engine/api/incidents.ts";
 import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { defineMessages } from "../../../i18n/messages.ts";
+import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { noteLine, noteText } from "../../../views/picture/headline/note-text.ts";
 import { describeViolation } from "../../../views/picture/headline/violation.ts";
 import type { FaultCheck } from "../dependencies.ts";
@@ -57,6 +58,8 @@ export class Narrator {
     if ("event" in phrase) return this.event(phrase.event, phrase.kind === "title");
     if (phrase.kind === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
     if (phrase.kind === "rule") return this.#describeRule(phrase.note);
+    if (phrase.kind === "cause")
+      return this.strings.sentence(inLang(present(causeWords(phrase.cause, PRESENT), "a cause"), this.#language.lang));
     if (phrase.kind === "breach") return describeViolation(this.#language, phrase.violation);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.strings.says[phrase.kind] as (figures: object) => string)({

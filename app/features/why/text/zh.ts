@@ -54,6 +54,9 @@ export const ZH: typeof EN = {
     freezes: ({ who, span }) => `${who} 停顿 ${span}，什么也发不出去。`,
     cutFrom: ({ who, other }) => `${who} 与 ${other} 之间的网络断了。`,
     messagesLost: ({ who, other, count }) => `${who} 有 ${count} 条消息没送到 ${other}。`,
+    lossyLeader: ({ who }) => `${who} 的消息丢失。`,
+    slowLeader: ({ who, span }) => `${who} 的消息要走 ${span}。`,
+    lateVotes: () => "选票回来得太晚：候选者已经超时了。",
     silence: ({ who, span }) => `${who} 有 ${span} 没收到领导者的消息，开始拉票。`,
     silenceFirst: ({ who, span }) => `${who} 有 ${span} 没收到领导者的消息，最先超时。`,
     triesAgain: ({ who, span }) => `${who} 等了 ${span} 仍未当选，再次拉票。`,
@@ -110,6 +113,7 @@ export const ZH: typeof EN = {
   gets: (who, what, from) => `${who} 收到 ${from} 的“${what}”。`,
   buffers: (who, what, from) => `${from} 的“${what}”在等 ${who} 恢复运行。`,
   loses: (from, what, to, why) => `${from} 的“${what}”没送到 ${to}：${why}。`,
+  sentence: (clause) => `${clause}。`,
   rules: {
     "one-vote-a-term": "每个任期只有一票，它这一票已经没有了。",
     "log-up-to-date": "候选者的日志落后于投票者。",

@@ -1,0 +1,112 @@
+/** "Why?" names the cause that the first step of an election names. */
+import { beforeAll, expect, it } from "vitest";
+import { ChartReader, explain, type Question } from "../../../engine/api/explain.ts";
+import { chartOf } from "../../../engine/chart/testing.ts";
+import { MS, present } from "../../../engine/index.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { languageOf, loadLang } from "../../i18n/language.ts";
+import { drawnSystemOf } from "../../views/picture/by-system.ts";
+import { ScriptedRun } from "../../views/picture/testing.ts";
+import { Narrator } from "./text/narrator.ts";
+
+beforeAll(() => Promise.all([loadLang("en"), loadLang("zh-CN")]));
+
+/** n5 leads at 1 s. */
+const raft = (script: string): Promise<ScriptedRun> => ScriptedRun.of(`run raft seed=7; at 1; ${script}`);
+
+function answersIn({ spec, run, view }: ScriptedRun) {
+  const reader = new ChartReader(chartOf({ spec, commands: run.commands, until: view.at, around: view.at }));
+  const ask = (question: Question, lang: Lang = "en") => {
+    const narrator = new Narrator(reader, languageOf(lang), 0);
+    const { title, gist, steps, claim } = present(explain(reader, question, view.at), "an answer");
+    expect(claim?.holdsIn(reader)).toBe(true);
+    expect(steps.filter(({ at, lane }) => at > view.at || lane < 0)).toEqual([]);
+    const lines = steps.map(({ phrase }) => narrator.phrase(phrase));
+    return {
+      kind: title.kind,
+      gist: narrator.phrase(gist),
+      lines,
+      at: steps[0]?.at,
+      on: reader.id(steps[0]?.lane ?? -1),
+    };
+  };
+  const stepDown = (id: string) => {
+    const band = reader.chart.bands.find(({ kind, lane }) => kind === "leader" && reader.id(lane) === id);
+    return ask({ about: "event", event: present(band, "a leader").ended });
+  };
+  return { ask, stepDown };
+}
+
+/** Runs until the next election is won, and returns the first step that it showed last. */
+async function untilElected(run: ScriptedRun): Promise<string | undefined> {
+  const changes = run.view.cost.leaderChanges.size;
+  let first: string | undefined;
+  for (let ms = 0; ms < 3_000 && run.view.cost.leaderChanges.size === changes; ms += 10) {
+    await run.advance(run.view.at + 10 * MS);
+    const { chain, steps } = drawnSystemOf(run.view).stack(run.view, languageOf("en"));
+    if (chain?.kind === "election" && run.view.cost.leaderChanges.size > changes) first = steps[0]?.text;
+  }
+  return first;
+}
+
+const fromLeader = (verb: string, value: number): string =>
+  ["n1", "n2", "n3", "n4"].map((id) => `${verb} n5 ${id} ${value}`).join("; ");
+
+it.each([
+  ["crash n5", /n5,? crashes/, /n5 宕机/],
+  ["pause n5", /n5,? (is paused|pauses)/, /停顿/],
+  ["split n5", /n5 is cut off/, /n5 被隔离/],
+  ["slow-disk n5 4; write 1", /n5 waits for its disk/, /n5 等待磁盘/],
+  [fromLeader("slow", 2_000), /n5’s heartbeats take 2\ss/, /n5 的心跳要走/],
+  [fromLeader("lossy", 100), /n5’s heartbeats are lost/, /n5 的心跳丢失/],
+  ["cut-one-way n1 n5; cut-one-way n2 n5; cut-one-way n3 n5", /n5 loses its quorum: links are cut/, /失去多数派/],
+  ["split n1; at 2; heal", /n1 return(s|ed) with a higher term/, /n1 带着更高的任期回来/],
+  ["transfer n2", /n5 hands over to n2/, /移交给 n2/],
+])("after %s, the win and the step-down have the cause of step 1", async (script, en, zh) => {
+  const run = await raft(script);
+  expect(await untilElected(run)).toMatch(en);
+  const won = { about: "leader", at: run.view.at } as const;
+  if (script.startsWith("pause")) await run.do("resume n5");
+  await run.advance(run.view.at + 5_000 * MS);
+  const { ask, stepDown } = answersIn(run);
+  expect(ask(won)).toMatchObject({ kind: "whyWon", lines: { 0: expect.stringMatching(en) } });
+  expect(ask(won, "zh-CN").lines[0]).toMatch(zh);
+  // A leader that crashes never steps down.
+  expect((script.startsWith("crash") ? ask(won) : stepDown("n5")).lines[0]).toMatch(en);
+});
+
+it.each(["crash n5", "pause n5", "split n5"])("%s is shown at its time, on the leader's lane", async (script) => {
+  const run = await raft(`${script}; at 2`);
+  expect(answersIn(run).ask({ about: "leader" })).toMatchObject({ at: 1_000 * MS, on: "n5" });
+});
+
+it("a slow disk that is not syncing is no cause, and neither is a fault elsewhere", async () => {
+  const run = await ScriptedRun.of(
+    "run raft seed=7 checkQuorum=false; at 1; slow-disk n5 4; crash n4; at 1.2; time-out n1; at 1.3",
+  );
+  const { ask, stepDown } = answersIn(run);
+  expect([...ask({ about: "leader" }).lines, ...stepDown("n5").lines].join()).not.toMatch(/disk|crash/);
+});
+
+it("late votes explain a missing leader and a refused vote", async () => {
+  const { ask, stepDown } = answersIn(await raft("slow-network 175; at 3"));
+  expect(ask({ about: "leader" })).toMatchObject({ kind: "whyNoLeader", gist: expect.stringContaining("too late") });
+  for (const { lines } of [ask({ about: "leader" }), ask({ about: "refused-vote" }), stepDown("n5")])
+    expect(lines[0]).toMatch(/take 175\sms/);
+});
+
+it("a missing leader has the cause of step 1 before any timer runs out", async () => {
+  const { lines } = answersIn(await raft("pause n5; at 1.05")).ask({ about: "leader" });
+  expect(lines[0]).toMatch(/n5,? (is paused|pauses)/);
+});
+
+it.each([
+  ["slow n1 n2 5000; slow n1 n3 5000", /^n1’s messages take 5\ss\.$/],
+  ["lossy n1 n2 100; lossy n1 n3 100", /^n1’s messages are lost\.$/],
+  ["split n1", /^n1 is cut off\.$/],
+])("ZooKeeper after %s is explained without Raft's terms", async (script, first) => {
+  const run = await ScriptedRun.of(`run program=zookeeper-mended; at 1; ${script}; at 5`);
+  const { lines } = answersIn(run).ask({ about: "leader" });
+  expect(lines[0]).toMatch(first);
+  expect(lines.join()).not.toMatch(/term|vote|timer|heartbeat/);
+});
