@@ -1,4 +1,4 @@
-import type { Micros } from "../../../../engine/index.ts";
+import { type Micros, timingOf } from "../../../../engine/index.ts";
 import { isDetailed, type ProtocolReplay, serversAt, valueAt } from "../../../../engine/api/replay.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useReplayFrame } from "../../../playback/replay/use.ts";
@@ -12,14 +12,18 @@ import { useChallenge } from "./use.ts";
 export function Votes() {
   const messages = useMessages(BOARD_MESSAGES);
   const { replay, at } = useReplayFrame();
-  const { startsAt } = useChallenge().story;
+  const { startsAt, spec } = useChallenge().story;
   const { protocol } = replay;
   if (protocol === undefined || !isDetailed(replay)) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Many reasons make it scroll.
     <section className={css["votes"]} aria-label={messages.election} tabIndex={0}>
       <TallyCard
-        candidacies={valueAt(protocol.candidacies, at)}
+        elections={{
+          candidacies: valueAt(protocol.candidacies, at),
+          causes: replay.account.cost.causes,
+          timing: timingOf(spec.config),
+        }}
         view={trafficAt(protocol, at)}
         members={serversAt(replay, at)}
         now={startsAt + at}

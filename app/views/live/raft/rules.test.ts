@@ -4,7 +4,8 @@ import { languageOf } from "../../../i18n/language.ts";
 import { specOf } from "../../../playback/live/open-url.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { type RaftRules, rulesOf } from "../../../shared/view/raft-rules.ts";
-import { blamesCheckQuorum, explainIgnoredElection, explainVotes, latestElection } from "../../stage/raft/tally.ts";
+import { blamesCheckQuorum, electionsIn, explainIgnoredElection } from "../../stage/raft/tally-causes.ts";
+import { explainVotes, latestElection } from "../../stage/raft/tally.ts";
 import { describeStack, ScriptedRun } from "../../picture/testing.ts";
 
 const SETTINGS: RaftSettings = { preVote: false, checkQuorum: true, readOnly: "safe", broken: [] };
@@ -36,14 +37,14 @@ function sentencesOf(view: Mirror): string {
       ...describeStack(view, lang),
       ...latestElection(view.candidacies).flatMap((shown) => [
         ...explainVotes(languageOf(lang), shown, view),
-        explainIgnoredElection(languageOf(lang), shown, view.candidacies),
+        explainIgnoredElection(lang, shown, electionsIn(view)),
       ]),
     ])
     .join("\n");
 }
 
-const isOffered = ({ candidacies }: Mirror): boolean =>
-  latestElection(candidacies).some((shown) => blamesCheckQuorum(shown, candidacies));
+const isOffered = (view: Mirror): boolean =>
+  latestElection(view.candidacies).some((shown) => blamesCheckQuorum(shown, electionsIn(view)));
 
 describe.each([3, 5].flatMap((members) => [7, 1, 2].map((seed) => [members, seed])))(
   "%i members, seed %i",

@@ -7,8 +7,13 @@ import { RAFT_MESSAGES } from "../../stage/raft/messages.ts";
 import css from "./tally.module.css";
 import {
   blamesCheckQuorum,
-  explainGrants,
+  type Elections,
   explainIgnoredElection,
+  explainLateVotes,
+  isLate,
+} from "../../stage/raft/tally-causes.ts";
+import {
+  explainGrants,
   explainVotes,
   isInVain,
   latestElection,
@@ -33,7 +38,7 @@ const CAPTIONED_MAX = 5;
 
 /** The votes of the latest election. It stays on screen until the next one starts. */
 export function TallyCard({
-  candidacies,
+  elections,
   view,
   members,
   now,
@@ -48,7 +53,7 @@ export function TallyCard({
   readonly offer?: ReactNode;
   /** It fills a box of the picture, and scrolls if the reasons are longer than that. */
   readonly isCompact?: boolean;
-  readonly candidacies: readonly Candidacy[];
+  readonly elections: Elections;
   readonly view: Traffic;
   readonly members: readonly MemberState[];
   /** Of several rivals, the one that gets an answer or wins at this instant is shown. */
@@ -57,6 +62,7 @@ export function TallyCard({
   const language = useLanguage();
   const messages = useMessages(RAFT_MESSAGES);
   const [chosen, setChosen] = useState<number | null>(null);
+  const { candidacies } = elections;
   const rivals = latestElection(candidacies);
   const isNews = ({ outcome, to, votes }: Candidacy): boolean =>
     (outcome === "won" && to === now) || Object.values(votes).some(({ at }) => at === now);
@@ -83,14 +89,15 @@ export function TallyCard({
             member={members.find(({ id }) => id === shown.candidate)}
           />
         ))}
-        {shown && blamesCheckQuorum(shown, candidacies) && offer}
+        {shown && blamesCheckQuorum(shown, elections) && offer}
       </div>
       <div>
         {shown &&
           [
+            explainLateVotes(language.lang, shown, elections),
             explainsGrants && explainGrants(language, shown, labels),
-            ...explainVotes(language, shown, view, labels),
-            explainIgnoredElection(language, shown, candidacies),
+            ...explainVotes(language, shown, view, labels, !isLate(shown, elections)),
+            explainIgnoredElection(language.lang, shown, elections),
           ].map((sentence) => sentence && <p key={sentence}>{sentence}</p>)}
         {hopeless && <p>{messages.inVain(hopeless.candidate)}</p>}
         {rivals.length < 2 ? null : (

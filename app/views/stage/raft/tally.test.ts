@@ -7,7 +7,8 @@ import { applyDelta, EMPTY_MIRROR } from "../../../shared/view/mirror.ts";
 import { linksOf } from "../faults.ts";
 import { liveLanes } from "../../live/timeline/live-lanes.ts";
 import { logRows } from "../log/rows.ts";
-import { explainIgnoredElection, explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
+import { electionsIn, explainIgnoredElection } from "./tally-causes.ts";
+import { explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];
 const [N1, N5, C1] = ids("n1 n5 c1") as [ProcessId, ProcessId, ProcessId];
@@ -69,7 +70,7 @@ it("an election that CheckQuorum made the voters ignore is still explained durin
   ] as const;
   expect((await play(...steps, 830)).states).toEqual(["self", "ignored", "ignored", "ignored", "ignored"]);
   const { view, candidacy } = await play(...steps, 1_500);
-  expect(explainIgnoredElection(languageOf("en"), candidacy, view.candidacies)).toMatch(/^Voters ignored n1 in term 2/);
+  expect(explainIgnoredElection("en", candidacy, electionsIn(view))).toMatch(/^Voters ignored n1 in term 2/);
 });
 
 it("the log's rows say why they differ from the leader's, and what a repair overwrote", async () => {

@@ -109,12 +109,17 @@ export function explainGrants(
   return names.length === 0 ? null : RAFT_MESSAGES[lang].granted(list(names), named(labels, candidate));
 }
 
-/** A sentence for each vote that was denied, ignored or lost. Voters with the same reason share a sentence. */
+/**
+ * A sentence for each vote that was denied, ignored or lost. Voters with the same reason share a sentence.
+ *
+ * @param namesCheckQuorum false where something else is to blame for the ignored requests
+ */
 export function explainVotes(
   language: Language,
   candidacy: Candidacy,
   view: Traffic,
   labels?: Labels,
+  namesCheckQuorum = true,
 ): readonly string[] {
   const messages = RAFT_MESSAGES[language.lang];
   const voters = [...new Set(candidacy.halves.flat())];
@@ -122,36 +127,15 @@ export function explainVotes(
   for (const { id, state } of slotsOf(candidacy, voters, view)) {
     const vote = candidacy.votes[id];
     if (vote === undefined || (state !== vote.answer && state !== "no-reply") || state === "granted") continue;
+    const rule = namesCheckQuorum && vote.reason?.["rule"] === "leader-lease" ? messages.checkQuorum : "";
     const reason =
-      vote.reason === null ? "" : describeReason(language, named(labels, candidacy.candidate), id, vote.reason);
+      vote.reason === null ? "" : describeReason(language, named(labels, candidacy.candidate), id, vote.reason) + rule;
     const sentence = (ids: string) => messages[vote.answer === "granted" ? "uncounted" : vote.answer](ids, reason);
     // A late timer is one voter's own, and its sentence speaks of "it".
     const key = sentence(vote.reason?.["lateBy"] === undefined ? "" : id);
     groups.set(key, { ids: [...(groups.get(key)?.ids ?? []), named(labels, id)], sentence });
   }
   return Array.from(groups.values(), ({ ids, sentence }) => sentence(language.list(ids)));
-}
-
-const isIgnored = ({ votes }: Candidacy): boolean =>
-  Object.values(votes).some(({ reason }) => reason?.["rule"] === "leader-lease");
-
-function ignoredBefore(shown: Candidacy, all: readonly Candidacy[]): Candidacy | null {
-  // Split votes may lie in between, but no successful election.
-  const before = all.findLast((one) => one.term < shown.term && !one.pre && (one.outcome === "won" || isIgnored(one)));
-  return before === undefined || before.outcome === "won" || isIgnored(shown) ? null : before;
-}
-
-/** Whether the tally has a sentence about a request that was ignored because of CheckQuorum. */
-export const blamesCheckQuorum = (shown: Candidacy, all: readonly Candidacy[]): boolean =>
-  isIgnored(shown) || ignoredBefore(shown, all) !== null;
-
-/**
- * Explains an election that the voters ignored just before this one. Its higher term deposes the leader, so the next
- * election replaces its tally within one timeout, which is too soon to read it.
- */
-export function explainIgnoredElection(language: Language, shown: Candidacy, all: readonly Candidacy[]): string | null {
-  const before = ignoredBefore(shown, all);
-  return before && RAFT_MESSAGES[language.lang].ignoredBefore(before.candidate, before.term);
 }
 
 function describeReason(language: Language, candidate: string, voter: ProcessId, reason: Note["figures"]): string {

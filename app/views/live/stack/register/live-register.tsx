@@ -19,6 +19,7 @@ import { registerStack } from "../../../picture/systems/register/stack.ts";
 import { InvariantStatus } from "../../panels/invariant-status.tsx";
 import { describeEntry } from "../../raft/log-entries.ts";
 import { PaperRulesOffer, RulesSwitch } from "../../raft/rules-switch.tsx";
+import { electionsIn } from "../../../stage/raft/tally-causes.ts";
 import { TallyCard } from "../../raft/tally-card.tsx";
 import type { LiveSystem } from "../live-system.ts";
 import { Column, MovingPicture } from "../frame/column.tsx";
@@ -100,7 +101,7 @@ function Checks({
   const tally = (
     <TallyCard
       isCompact
-      candidacies={view.candidacies}
+      elections={electionsIn(view)}
       offer={<PaperRulesOffer />}
       explainsGrants={isExercise && view.settings.broken.length === 0}
       {...{ view, members, labels }}
