@@ -1,7 +1,8 @@
 /** The two bands of the bar under a stage: who holds the lock or how many leases there are, and who leads. */
+import { roughTime } from "../../../../engine/api/incidents.ts";
 import { type Account, covers, type Micros, nameIn, type SpanKind } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
-import { defineMessages } from "../../../i18n/messages.ts";
+import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { splitAtPauses } from "./pauses.ts";
 
 const MESSAGES = defineMessages({
@@ -14,6 +15,7 @@ const MESSAGES = defineMessages({
     stale: (names: string) => `${names} stale`,
     noQuorum: (ids: string) => `${ids} without quorum`,
     paused: (ids: string) => `${ids} paused`,
+    noWrites: "no writes",
     comma: ", ",
   },
   zh: {
@@ -25,6 +27,7 @@ const MESSAGES = defineMessages({
     stale: (names) => `${names} 已过期`,
     noQuorum: (ids) => `${ids} 没有多数派`,
     paused: (ids) => `${ids} 已停顿`,
+    noWrites: "无法写入",
     comma: "，",
   },
 });
@@ -33,7 +36,7 @@ export interface Band {
   readonly from: Micros;
   readonly to: Micros;
   /** `rival`: a stale belief beside a true one, or two primaries. */
-  readonly look: "holds" | "leads" | "asks" | "stale" | "rival";
+  readonly look: "holds" | "leads" | "asks" | "stale" | "rival" | "stall";
   readonly wordings: readonly string[];
 }
 
@@ -60,6 +63,22 @@ export function bandsOf(account: Account, end: Micros, lang: Lang): readonly [Ba
     [...holderBands(account, end, lang), ...leaseBands(account.holds, end, lang)],
     leaderBands(account, end, lang),
   ];
+}
+
+/**
+ * The times in which no write can commit. They are drawn over the leaders' bands.
+ *
+ * @param end the time up to which the run is known. A stall that lasts beyond it does not show its length yet.
+ */
+export function stallsOf({ cost, isEnsemble }: Account, end: Micros, lang: Lang): Band[] {
+  // Raft only stands in for an ensemble's protocol, so the lengths of its stalls would not be ZooKeeper's.
+  return (isEnsemble ? [] : cost.stalls)
+    .filter(({ from }) => from < end)
+    .map(({ from, to }) =>
+      to === null || to > end
+        ? { from, to: end, look: "stall", wordings: [MESSAGES[lang].noWrites] }
+        : { from, to, look: "stall", wordings: [inLang(roughTime(to - from), lang)] },
+    );
 }
 
 function holderBands(account: Account, end: Micros, lang: Lang): Band[] {
