@@ -1,6 +1,5 @@
 /** Turns the cause that the fold has given an election into steps. An answer never guesses a cause of its own. */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../bus/command.ts";
 import { covers, intersects } from "../chart/chart.ts";
 import { causeAt, type ElectionCause, type Obstacle } from "../trace/election-cause.ts";
 import type { Span } from "../trace/spans.ts";
@@ -10,7 +9,7 @@ import type { ChartReader } from "./reader.ts";
 
 /** The cause of that member's latest campaign. */
 export function campaignCause(reader: ChartReader, candidate: string, at: Micros): ElectionCause | undefined {
-  return causeAt(reader.chart.account.cost.causes, at, candidate as ProcessId);
+  return causeAt(reader.chart.account.cost.causes, at, candidate as NonNullable<ElectionCause["candidate"]>);
 }
 
 /** The latest interval in which a leader, or that leader, reached a quorum. */
