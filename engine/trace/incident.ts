@@ -94,7 +94,11 @@ function lockOutcome(
   const { client, to, ending } = hold;
   // The last instant of the stall, because the commit that ends it may be that of an unlock.
   const end = Math.min(at, (stall.to ?? Infinity) - 1);
-  if (spans.some((span) => span.kind === "holder" && span.process === client && covers(span, stall.from) && covers(span, end)))
+  if (
+    spans.some(
+      (span) => span.kind === "holder" && span.process === client && covers(span, stall.from) && covers(span, end),
+    )
+  )
     return { is: "kept", client };
   if (to !== null && to <= at && ending !== "released") return { is: "lost", client };
   return covers(hold, end) ? { is: "assigned", client } : null;

@@ -22,7 +22,8 @@ function costUnderLock(facts: LockFacts, rest: () => Headline): Headline | null 
   const usual = rest();
   const { topic, event } = usual;
   // A key that blocks the lock in vain is trouble too, and keeps the title.
-  if (topic === "lock" && ["abandoned", "dead"].includes(facts.summary.verdict.is)) return { ...usual, detail: news.detail };
+  if (topic === "lock" && ["abandoned", "dead"].includes(facts.summary.verdict.is))
+    return { ...usual, detail: news.detail };
   const isResult = event !== undefined && event === facts.election?.title;
   return isResult || (topic === "lock" && stallNews(facts.view, facts.language) === null) ? news : null;
 }
