@@ -72,7 +72,7 @@ it.each<[string, Command[], number]>([
   ],
   ["n2 and n3 are paused", ["n2", "n3"].map((id) => ({ type: "pause", process: id as ProcessId })), 4],
   [
-    "An fsync takes up to 15 s on n1 and n2",
+    "n2’s disk takes up to 15\u00a0s for an fsync",
     ["n1", "n2"].map((id) => slowDiskCommand(15 * SECOND, id as ProcessId, QUEUE.config.disk)),
     9,
   ],

@@ -48,8 +48,11 @@ export function wellFormed(shown: Told & Partial<Shown>): Claim[] {
   return brokenTextsIn([title, detail, steps, faces, members, logs, cards, keys, beside]).map((text) => [text, false]);
 }
 
-const ELECTING = /^(?:The cluster has no leader|n\d starts|Several members|A split vote|n\d is elected|Two leaders)/;
-const BLOCKED = /^(?:The cluster has no quorum|n\d has lost its quorum|The leader, n\d, is paused|Writes wait)/;
+// A title may name the faults first.
+const ELECTING =
+  /(?:^|\. )(?:The cluster has no leader|n\d starts|n\d hands over|Several members|A split vote|n\d is elected|Two leaders)/;
+const BLOCKED =
+  /(?:^|\. )(?:No write can commit|n\d waits for its disk, and|The cluster has no quorum|n\d has lost its quorum|The leader, n\d, is paused|Writes wait)/;
 const PAST_DAMAGE = /claimed the lock|overwrote|Fencing refused/;
 
 function headlineAndSteps(moment: Moment): Claim[] {
@@ -73,8 +76,9 @@ function isSameEvent({ shown: { title, detail, chain, view }, truth }: Moment): 
   // A lock's state is the outcome of the request, so only other events are ruled out.
   if (view.lab !== null) return !ELECTING.test(title) && !PAST_DAMAGE.test(title);
   const call = truth.calls.get(first?.cause && "call" in first.cause ? first.cause.call : "");
-  const quoted = /“(.+)”(?: to n\d| reached no log| had no effect)?\.$/.exec(title)?.[1];
+  const quoted = /“(.+)”(?: to n\d| reached no log| had no effect| has had no answer)?\.$/.exec(title)?.[1];
   if (quoted !== undefined && !title.includes(" = “")) return call !== undefined && quotes(quoted, call);
+  if (title.endsWith("but took effect.")) return truth.applied.has(call?.key ?? "");
   if (title.endsWith("FAILURE.")) return call?.label.startsWith("txn") === true;
   const applied = [...truth.applied.values()].find(({ index }) => index === chain?.entry?.index);
   if (applied === undefined) return chain?.kind === "expiry" && title.endsWith("lease has run out.");

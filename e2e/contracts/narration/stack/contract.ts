@@ -18,7 +18,7 @@ export interface Contract<Known extends Truth = Truth, Picture extends Told = Sh
   readonly Truth: new (run: Run) => Known;
   readonly shownIn: (view: Mirror) => Picture;
   /** The lock's keys in the store that decides, oldest first. */
-  readonly queueOf: (truth: Known, shown: Picture) => readonly Queued[];
+  readonly queueOf: (truth: Known, shown: Picture, at?: number) => readonly Queued[];
   /** Compares each step, whatever its state, with what the trace says about its own chain. */
   readonly steps: (shown: Picture, truth: Known) => Claim[];
   readonly checks: readonly ((moment: Moment<Known, Picture>) => Claim[])[];

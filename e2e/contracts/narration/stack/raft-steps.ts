@@ -1,6 +1,8 @@
 /** The steps that are the same for any store on a Raft log: an election, an entry's copies, and a follower's repair. */
 import type { Leg } from "../../../../engine/index.ts";
 import type { EntryShown } from "../../../../engine/replica/events.ts";
+import { campaignAt } from "./incidents/cause-oracle.ts";
+import { CAUSE, isCauseOfCampaign, isCauseOfVacancy } from "./incidents/cause-words.ts";
 import type { Sent } from "./raft-record.ts";
 import { listed } from "./rule.ts";
 import { given, type StepRules } from "./steps.ts";
@@ -11,6 +13,7 @@ export interface RaftProgress<Known extends Truth = Truth> {
   /** The two ends of the chain's first leg. */
   readonly from: string | undefined;
   readonly to: string | undefined;
+  readonly start: number;
   readonly entry: EntryShown | undefined;
   /** The messages that have left since the chain began. */
   readonly since: readonly Sent[];
@@ -55,6 +58,7 @@ export function raftProgress<Known extends Truth>(
     truth,
     from,
     to,
+    start,
     entry,
     since,
     hasArrived,
@@ -76,6 +80,20 @@ export function raftProgress<Known extends Truth>(
 
 const isAck = ({ body, from }: Sent, id: string): boolean =>
   from === id && body.type === "AppendEntriesReply" && !body.rejected;
+
+export const CAUSE_STEP = new RegExp(`(${CAUSE})`);
+
+export function isTrueCause({ truth: { faults, at }, from, start }: RaftProgress, text: string): boolean {
+  // These words state a condition, so they must change to the past once it is over.
+  const [, ids = "", state] = /(n\d(?:(?:,|,? and) n\d)*) (?:is|are) (down|paused)/.exec(text) ?? [];
+  const lasts = (id: string): boolean =>
+    state === "down" ? faults.has(id, at, "crash", "stop") : faults.has(id, at, "pause");
+  if (state !== undefined && !listed(ids).every(lasts)) return false;
+  return from === undefined ? isCauseOfVacancy(faults, at, text) : isCauseOfCampaign(faults, from, start, text);
+}
+
+const beganFor = ({ truth, from, start }: RaftProgress, id: string | undefined, rule: string): boolean | null =>
+  given(id === from && campaignAt(truth.faults, id ?? "", start)?.why.rule === rule, true);
 
 const RAFT_STEPS: StepRules<RaftProgress> = {
   exact: [
@@ -106,8 +124,13 @@ const RAFT_STEPS: StepRules<RaftProgress> = {
     [/a majority commits/, ({ isCommitted }) => isCommitted],
     [/waiting for a majority/, ({ isCommitted }) => given(!isCommitted, false)],
   ],
-  // A follower may need several copies.
   early: [
+    // The first step of an election is over once a member campaigns.
+    [CAUSE_STEP, (progress, text) => given(isTrueCause(progress, text), progress.from !== undefined)],
+    [/no leader has a quorum/, ({ truth }) => given(truth.leader === undefined, false)],
+    [/(n\d) hears no leader/, (progress, id) => beganFor(progress, id, "election-timeout")],
+    [/(n\d) is told to time out/, (progress, id) => beganFor(progress, id, "campaign-asked")],
+    // A follower may need several copies.
     [
       /the leader sends (n\d) (?:what it missed|a (snapshot))/,
       ({ since, to: follower }, id, snapshot) =>

@@ -13,6 +13,8 @@ export interface Facts<Known = Truth> {
   readonly truth: Known;
   /** The lock's keys in the newest store, oldest first. */
   readonly queue: readonly Queued[];
+  /** The same keys at an earlier time. Only etcd's contract has them. */
+  readonly queueAt?: (at: number) => readonly Queued[];
   /** The line in which the sentence stands. */
   readonly line: string;
 }
@@ -42,4 +44,4 @@ export function letterOf(name: string): string {
 
 export const idOf = (name: string): string => `c${letterOf(name).charCodeAt(0) - "A".charCodeAt(0) + 1}`;
 
-export const sentencesIn = (line: string): string[] => line.split(/\.(?: |$)/).filter(Boolean);
+export const sentencesIn = (line: string): string[] => line.split(/\.(?: |$)| · /).filter(Boolean);

@@ -3,7 +3,7 @@ import { SECOND } from "../../../../engine/index.ts";
 import { type Facts, isSameSet, letterOf, listed, type Rule } from "./rule.ts";
 import { type Applied, keysAfter, type TrueCall, type Truth } from "./truth.ts";
 
-const WHO = "(etcdctl|t\\d)";
+const WHO = "(etcdctl|t\\d|writer)";
 const rule = (source: string, test: Rule[1]): Rule => [new RegExp(source), test];
 
 /** A long request is quoted only in part. */
@@ -73,7 +73,6 @@ function exitCodeOf({ truth: { command } }: Facts, who: string, what: string): n
 }
 
 export const STORE_RULES: readonly Rule[] = [
-  rule(`${WHO} is running “(.+)”`, (facts, who, what) => exitCodeOf(facts, who, what) === null),
   rule(`${WHO} ran “(.+)”`, (facts, who, what) => exitCodeOf(facts, who, what) === 0),
   rule(`${WHO}’s “(.+)” failed`, (facts, who, what) => Boolean(exitCodeOf(facts, who, what))),
   rule(`${WHO} sends “(.+)” to (n\\d)`, (facts, who, what, id) =>
@@ -83,6 +82,9 @@ export const STORE_RULES: readonly Rule[] = [
     callsOf(facts, who, what).some(
       ({ member, isAnswered, key }) => member === id && (isAnswered || facts.truth.applied.has(key ?? "")),
     ),
+  ),
+  rule(`${WHO}’s “(.+)” has had no answer`, (facts, who, what) =>
+    callsOf(facts, who, what).some(({ isAnswered, error }) => !isAnswered || error !== undefined),
   ),
   rule(`${WHO}’s “(.+)” reached no log`, (facts, who, what) =>
     callsOf(facts, who, what).some(({ key }) => !facts.truth.applied.has(key ?? "")),
@@ -119,7 +121,6 @@ export const STORE_RULES: readonly Rule[] = [
   ),
   rule(`It was the first write to that key after ${WHO}’s lease expired`, followsExpiry),
   [/That is revision (\d+)/, ({ truth }, revision) => truth.history.at(-1)?.main === Number(revision)],
-  [/The store is at revision (\d+)/, ({ truth }, revision) => (truth.history.at(-1)?.main ?? 1) === Number(revision)],
   [
     /Watch events were sent to (.+)/,
     (facts, names) =>

@@ -78,7 +78,8 @@ export class Watched<Known extends Truth = Truth, Picture extends Told = Shown> 
     const { contract, truth } = this;
     await truth.read();
     const shown = this.distort(contract.shownIn(this.view));
-    return { shown, truth, queue: contract.queueOf(truth, shown), ...this.#memory };
+    const queueAt = (at: number) => contract.queueOf(truth, shown, at);
+    return { shown, truth, queue: contract.queueOf(truth, shown), queueAt, ...this.#memory };
   }
 
   async check() {

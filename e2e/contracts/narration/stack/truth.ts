@@ -13,6 +13,8 @@ import type { ClientFrame } from "../../../../engine/systems/etcd/core/api/metho
 import { callId } from "../../../../engine/systems/etcd/core/member/core.ts";
 import { callLabel, readRequest } from "../../../../engine/systems/etcd/core/member/requests.ts";
 import type { MvccChange } from "../../../../engine/systems/etcd/core/mvcc/history.ts";
+import { CostRecord } from "./incidents/cost-record.ts";
+import { FaultRecord } from "./incidents/fault-record.ts";
 import { RaftRecord } from "./raft-record.ts";
 
 export type LogEntry = Parameters<typeof envelopeOf>[0];
@@ -143,6 +145,8 @@ export class Truth extends RaftRecord {
   isFenced: boolean;
   /** The token of the resource's last write. Undefined before the first. */
   lastToken: string | null | undefined;
+  readonly faults: FaultRecord;
+  readonly costs: CostRecord;
   readonly #deadlines = new Map<string, number>();
   readonly #watchers = new Map<string, string>();
   readonly #askers = new Map<string, string | undefined>();
@@ -153,6 +157,8 @@ export class Truth extends RaftRecord {
   constructor(run: Run) {
     super();
     this.run = run;
+    this.faults = new FaultRecord(run.spec.config);
+    this.costs = new CostRecord(this.faults);
     this.isFenced = run.spec.config.lab?.fenced === true;
     run.listener = (traced) => this.add(traced);
   }
@@ -196,6 +202,8 @@ export class Truth extends RaftRecord {
 
   protected override add(traced: TraceEvent): void {
     super.add(traced);
+    this.faults.add(traced);
+    this.costs.add(traced);
     this.#addFault(traced);
     this.#addProgram(traced);
     this.#addRequest(traced);
@@ -296,6 +304,10 @@ export class Truth extends RaftRecord {
   /** Every change that any member has applied. It outlasts the members' memory. */
   get history(): MvccChange[] {
     return [...this.applied.values()].flatMap(({ changes }) => changes);
+  }
+
+  historyUntil(at: number): MvccChange[] {
+    return [...this.applied.values()].flatMap(({ key, changes }) => (this.appliedAt.get(key)! <= at ? changes : []));
   }
 
   /** The client's transactions that were applied during its present attempt, and changed nothing. */

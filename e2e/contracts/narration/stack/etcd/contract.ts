@@ -19,9 +19,9 @@ import { stepClaims } from "./steps.ts";
 
 const isOfLock = ({ lock }: LabView, key: string): boolean => key.startsWith(`${lock}/`) || key.endsWith(lock);
 
-function queueOf(truth: Truth, { view: { lab } }: Shown): Queued[] {
+function queueOf(truth: Truth, { view: { lab } }: Shown, at = Infinity): Queued[] {
   if (lab === null || !hasLock(lab)) return [];
-  return keysAfter(truth.history).flatMap(({ key, lease, value, createRevision }): Queued[] => {
+  return keysAfter(truth.historyUntil(at)).flatMap(({ key, lease, value, createRevision }): Queued[] => {
     if (!isOfLock(lab, key)) return [];
     // A program that ignores a failed grant puts its key without a lease.
     if (lab.lab !== "kube-lease")

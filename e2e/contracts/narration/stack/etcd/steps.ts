@@ -90,13 +90,6 @@ const RULES = withRaftSteps<Progress>({
     [/a waiting client wakes|a watch fires/, () => false],
   ],
   early: [
-    // The first step of an election is over once a member campaigns.
-    [/heartbeats stop/, ({ from }) => from !== undefined],
-    [
-      /(n\d) loses its quorum/,
-      ({ truth, from }, id) =>
-        given(truth.member(id)?.role === "leader" && truth.leader?.id !== id, from !== undefined),
-    ],
     [
       /(?:a|(n\d)’s) timer runs out/,
       ({ from, hasPassedPreVote }, id) => given(id === undefined || id === from, hasPassedPreVote),

@@ -70,7 +70,7 @@ function sentences({ title, detail, notes, callers }: RegisterShown, truth: Regi
   const judge = (lines: string[], rules: readonly Rule<RegisterTruth>[]): Claim[] =>
     lines.map((line) => [line, isTrue(line, { truth, queue: [], line }, rules)]);
   return [
-    ...judge([title, ...detail.split(" · ")].flatMap(sentencesIn), HEADLINE_RULES),
+    ...judge([title, detail].flatMap(sentencesIn), HEADLINE_RULES),
     ...judge(notes, NOTE_RULES),
     ...judge(callers, CARD_RULES),
   ];

@@ -6,7 +6,7 @@ import { trailOf } from "../../../../../app/views/picture/scene/trail-model.ts";
 import { entryId, type Leg } from "../../../../../engine/index.ts";
 import type { Claim } from "../agreement.ts";
 import { leavesAt } from "../raft-record.ts";
-import { type RaftProgress, raftProgress, withRaftSteps } from "../raft-steps.ts";
+import { CAUSE_STEP, isTrueCause, type RaftProgress, raftProgress, withRaftSteps } from "../raft-steps.ts";
 import { idOf } from "../rule.ts";
 import type { Shown } from "../shown.ts";
 import { given, judgeSteps } from "../steps.ts";
@@ -74,7 +74,8 @@ const RULES = withRaftSteps<Progress>({
         given(request?.sent?.to === id && request.isSerializable === !!alone, request?.outcome === "done"),
     ],
   ],
-  early: [],
+  // The cause has a step of its own here, which is done before any timer runs out.
+  early: [[CAUSE_STEP, (progress, text) => given(isTrueCause(progress, text), true)]],
   setbacks: [
     [
       /(\w)’s request (?:gets no further|reaches no log)/,
