@@ -48,7 +48,8 @@ export class CostRecord {
   readonly #keys = new Map<string, string>();
   readonly #effective = new Set<string>();
   #leader: string | undefined;
-  #lastCall = "";
+  /** A client may report a call as sent although its connection is not open yet, and then nothing has left. */
+  #transmitted: string | null = null;
   #committedAt = Infinity;
 
   constructor(faults: FaultRecord) {
@@ -143,9 +144,11 @@ export class CostRecord {
   }
 
   #addWrite(who: string, event: AnyEvent, at: number): void {
+    const transmitted = this.#transmitted;
+    if (event.type === "call-sent") this.#transmitted = null;
     if (event.type === "sent" && event.segment?.part === "data") {
       const frame = event.segment.data as ClientFrame;
-      if (frame.type === "call") this.#lastCall = callId(event.segment.connection, frame.call);
+      if (frame.type === "call") this.#transmitted = callId(event.segment.connection, frame.call);
     }
     if (event.type === "etcd-proposed") this.#keys.set(event.call, event.key);
     if (event.type === "etcd-applied" && (event.changes.length > 0 || event.granted || event.ended))
@@ -158,7 +161,7 @@ export class CostRecord {
     }
     const write = this.#open.get(ticket);
     if (write === undefined) return;
-    if (event.type === "call-sent") write.calls.push(this.#lastCall);
+    if (event.type === "call-sent" && transmitted !== null) write.calls.push(transmitted);
     if (event.type === "call-failed") write.error = event.error.message;
     if (event.type === "call-failed" || event.type === "call-answered") write.endedAt = at;
   }
