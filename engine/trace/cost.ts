@@ -19,6 +19,8 @@ export interface EndedWrite {
   readonly fate: WriteFate;
   /** The message that the client got for a failure. */
   readonly error?: string;
+  /** The request itself was at fault, as with a lease that does not exist. */
+  readonly isRefused?: true;
 }
 
 /** A time in which no write can commit. `engine/run/fold/stalls.ts` has the rule. */

@@ -53,7 +53,9 @@ export function incidentAt(account: Account, at: Micros): Incident | null {
   if (span === null) return null;
   const isWithin = (time: Micros): boolean => span.from <= time && time <= Math.min(at, span.to ?? at);
   const stalls = cost.stalls.filter(({ from }) => isWithin(from));
-  const ended = cost.writes.filter((write) => span.from <= write.at && write.at <= at && write.member !== null);
+  const ended = cost.writes.filter(
+    (write) => span.from <= write.at && write.at <= at && write.member !== null && !write.isRefused,
+  );
   const failed = ended.filter(({ fate, askedAt }) => fate !== "succeeded" && askedAt <= (span.to ?? at));
   const leaderChanges = cost.leaderChanges.filter((change) => isWithin(change.at));
   const winner = leaderChanges.at(-1);

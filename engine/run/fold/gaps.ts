@@ -53,12 +53,13 @@ export class Gaps {
     const gaps = this.#all[key] ?? [];
     const before = gaps.at(-1);
     const gap = { kind, from: last.sentAt, to: last.sentAt + this.#heartbeat, last };
-    if (before?.kind !== kind || last.sentAt > (before.to ?? 0) + this.#heartbeat / 2)
+    if (before?.kind !== kind || last.sentAt > (before.to ?? 0) + this.#heartbeat / 2) {
       this.#all[key] = [...gaps, gap].slice(-KEPT);
+      return;
+    }
     // A cut also loses the messages that were sent before the latest one.
-    else if (gap.to < (before.to ?? 0))
-      this.#all[key] = gaps.with(-1, { ...before, from: Math.min(before.from, gap.from) });
-    else this.#all[key] = gaps.with(-1, { ...gap, from: before.from });
+    const latest = gap.to < (before.to ?? 0) ? before : gap;
+    this.#all[key] = [...gaps.slice(0, -1), { ...latest, from: Math.min(before.from, gap.from) }];
   }
 
   /** The gaps that cost the receiver at least one of the sender's messages after `since`, oldest first. */

@@ -36,20 +36,20 @@ export function trailFace({ layout }: SceneContent, { id, lines }: Trail): Trail
 }
 
 export function numberFaces(
-  { ruler, layout }: SceneContent,
+  { ruler, layout, chain }: SceneContent,
   { numbers }: Trail,
   obstacles: readonly Box[],
 ): NumberFace[] {
   const taken = [...obstacles];
   return numbers.map(({ n, isFailed, ...centre }) => {
-    const piece = numberPiece(ruler, n, isFailed);
+    const piece = numberPiece(ruler, n, isFailed ? "danger" : chain?.kind === "election" ? "asking" : "cause");
     const face = figure(piece, clearSpot(centre, piece, taken, layout) ?? centre, "middle");
     taken.push(face.box);
     return { n, ...face };
   });
 }
 
-export function numberPiece(ruler: Ruler, n: number, isFailed: boolean): Piece {
+export function numberPiece(ruler: Ruler, n: number, fill: "danger" | "asking" | "cause"): Piece {
   const digit = words(ruler, String(n), { size: 13, weight: 700 }, "on-strong");
-  return coin(digit, NUMBER_WIDTH, { fill: isFailed ? "danger" : "cause", edge: HALO });
+  return coin(digit, NUMBER_WIDTH, { fill, edge: HALO });
 }

@@ -115,6 +115,10 @@ it.each<[Facts, RegExp]>([
   [{ won: 27, typed: 29 }, PUT],
   [{ won: 26, routine: 29 }, PUT],
   [{ won: 20, typed: 10 }, /^Election/],
+  [
+    { expires: 35, view: { notes: at(28, { ...note("snapshot-installed", "n3"), figures: { index: 9 } }) as never } },
+    /^n3 installs a snapshot up to index 9\. \| The leader had compacted/,
+  ],
   [{ queued: 20, expires: 35 }, /^Queue \| Waiters$/],
   [{ queued: 20, typed: 28 }, PUT],
   [{ queued: 20, compacted: 28 }, /^History is compacted/],

@@ -1,5 +1,13 @@
 /** The headline's rules for a store without lock clients. `store-headline.ts` gives their order. */
-import { type EtcdView, inputOf, isDown, isTerminal, type Micros, SECOND } from "../../../../engine/index.ts";
+import {
+  type EtcdView,
+  inputOf,
+  isDown,
+  isTerminal,
+  type Micros,
+  SECOND,
+  STEADY_WRITER,
+} from "../../../../engine/index.ts";
 import { isAboutStore } from "../../../../engine/api/narrator.ts";
 import { accountFor, confOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
@@ -28,7 +36,7 @@ export interface StoreFacts extends Facts {
 export function storeFactsOf(facts: Facts): StoreFacts | null {
   const { view, language } = facts;
   if (view.lab !== null || view.etcd === null) return null;
-  const note = view.notes.findLast(isAboutStore);
+  const note = view.notes.findLast((one) => isAboutStore(one) && one.process !== STEADY_WRITER);
   const change = note === undefined ? null : changeOf(note, view, view.etcd, language);
   const command = commandNews(view.etcd, language);
   return { ...facts, etcd: view.etcd, change: command !== null && command.at >= (change?.at ?? 0) ? command : change };

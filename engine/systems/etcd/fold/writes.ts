@@ -7,6 +7,7 @@ import type { AnyEvent, TraceEvent } from "../../../bus/events.ts";
 import type { RequestKey } from "../../../replica/events.ts";
 import type { EndedWrite } from "../../../trace/cost.ts";
 import type { WriteLog, WriteTracker } from "../../contract/fold.ts";
+import { CODES } from "../core/api/errors.ts";
 import type { ClientFrame } from "../core/api/methods.ts";
 import type { CallId } from "../core/events.ts";
 import { callId } from "../core/member/core.ts";
@@ -34,6 +35,16 @@ interface Attempt {
 
 /** Nothing reports that a write will never be applied. The steady writer starts this many in a quarter of an hour. */
 const FOLLOWED_MAX = 9_000;
+
+/** A healthy cluster gives these answers too. */
+const REFUSALS: readonly number[] = [
+  CODES.InvalidArgument,
+  CODES.NotFound,
+  CODES.PermissionDenied,
+  CODES.FailedPrecondition,
+  CODES.OutOfRange,
+  CODES.Unauthenticated,
+];
 
 const isWrite = (method: string, body: object): boolean =>
   method === "Lease/LeaseGrant" || method === "Lease/LeaseRevoke" || targetOf(method, body) !== undefined;
@@ -125,7 +136,17 @@ export class EtcdWrites implements WriteTracker {
     const { id, client, member, askedAt, isApplied } = write;
     if (event.type === "call-answered") return this.#log.add({ id, client, member, askedAt, at, fate: "succeeded" });
     const fate = isApplied ? "failed-but-applied" : "failed";
-    this.#log.add({ id, client, member, askedAt, at, fate, error: event.error.message });
+    const isRefused = REFUSALS.includes(event.error.code);
+    this.#log.add({
+      id,
+      client,
+      member,
+      askedAt,
+      at,
+      fate,
+      error: event.error.message,
+      ...(isRefused && { isRefused }),
+    });
     if (!isApplied && member !== null) limit(failed.add(id));
   }
 }

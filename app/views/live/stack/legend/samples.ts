@@ -69,7 +69,7 @@ export function samplesOf(ruler: Ruler): Partial<Record<SampleName, readonly Mar
     outcome: placeIn(coin(sign("cross", 13, "raised"), 16, { fill: "danger" }), SAMPLE),
     dashed: [plate(CELL, { radius: 8, edge: { paint: "term-ink", width: 2, style: "dashed" } })],
     commit: [plate(CELL, { radius: 8, fill: "term-wash" }), plate({ ...SAMPLE, x: 39, width: 3 }, { fill: "ink" })],
-    trail: [line("cause", 3.5), ...placeIn(numberPiece(ruler, 1, false), SAMPLE)],
+    trail: [line("cause", 3.5), ...placeIn(numberPiece(ruler, 1, "cause"), SAMPLE)],
     sides: [line(blend("danger", "20%", "paper"), 16), line("line-strong")],
     fsync: [
       ...fillingBar(TAG, 0.6, null),

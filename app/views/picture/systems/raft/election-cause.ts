@@ -26,8 +26,12 @@ export function causeText(chain: Pick<Chain, "legs">, view: Mirror, lang: Lang):
   const cause = causeOf(chain, view);
   if (cause === undefined) return null;
   if (cause.hasLateVotes && cause.is === "silence") return MESSAGES[lang].lateVotes;
-  // "n1 is down" would be false once n1 has restarted.
-  const since = cause.obstacles[0]?.at ?? Infinity;
-  const words = causeWords(cause, view.notes.some(({ means, at }) => means === "fault" && at > since) ? PAST : PRESENT);
+  const words = causeWords(cause, mayBeOver(cause, view) ? PAST : PRESENT);
   return words && inLang(words, lang);
+}
+
+/** "n1 is down" would be false once n1 has restarted. The fault that made a member raise the term came before that. */
+function mayBeOver({ obstacles: [first] }: ElectionCause, { notes }: Mirror): boolean {
+  if (first?.kind === "higher-term" && first.because !== undefined) return true;
+  return notes.some(({ means, at }) => means === "fault" && at > (first?.at ?? Infinity));
 }

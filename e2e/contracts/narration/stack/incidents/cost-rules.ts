@@ -41,9 +41,17 @@ function hasStalled(facts: Facts, have: string, times: string, time: string): bo
   );
 }
 
+/** The errors in these runs that a healthy cluster gives too. */
+const REFUSED = /lease not found/;
+
 const failedIn = ({ costs }: Truth, { from, to }: TrueIncident): TrueWrite[] =>
   costs.writes.filter(
-    (one) => one.error !== undefined && one.calls.length > 0 && one.endedAt >= from && one.askedAt <= to,
+    (one) =>
+      one.error !== undefined &&
+      !REFUSED.test(one.error) &&
+      one.calls.length > 0 &&
+      one.endedAt >= from &&
+      one.askedAt <= to,
   );
 
 function haveFailed({ truth }: Facts, count: string, all: string, some: string): boolean {
