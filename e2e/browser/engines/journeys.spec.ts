@@ -112,7 +112,7 @@ for (const engine of ENGINES)
         await publish(/```html\n(.*?)```/s.exec(readText("README.md"))![1]!);
         await visitor.enterEmbed();
         await visitor.click(/^Crash the leader/);
-        await visitor.see(/n[23] is elected for term 2/);
+        await visitor.see(/n[23] (?:is elected for term 2|now leads)/);
         await visitor.see(/A lock queue that never ends/);
       });
     });

@@ -78,7 +78,7 @@ test("an image has the headline of the last step, and a crash then takes the hea
   await page.keyboard.press("Escape");
   await leader(page).click();
   await expect(title(page)).toHaveText(/^The cluster has no leader/);
-  await expect(steps(page).first()).toContainText("heartbeats stop");
+  await expect(steps(page).first()).toContainText("n1 crashes");
 });
 
 test("a crash closes the counter's card, and takes the headline", async ({ page }) => {

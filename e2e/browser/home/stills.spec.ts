@@ -105,7 +105,7 @@ test("the keyboard crashes the leader on the still, which is announced, and no f
   await expect(page.getByRole("heading", { name: CRASHED })).toBeVisible();
   await expect(crash).toBeFocused();
   engine();
-  await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /is elected for term 2|now leads/ })).toBeVisible();
   expect(await looks.evaluate((seen) => [...seen])).toEqual(["down"]);
 });
 
@@ -143,7 +143,7 @@ test(
     await expect(member(page, "n1")).toHaveAccessibleName(/crashed/);
     await page.reload({ waitUntil: "commit" });
     engine();
-    await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /is elected for term 2|now leads/ })).toBeVisible();
     await expect(page.getByRole("button", { name: /^n\d: crashed/ })).toHaveCount(1);
   },
 );
@@ -254,7 +254,7 @@ test(
     const response = page.waitForResponse(/\/stills\//);
     arrive();
     await response;
-    await expect(page.getByRole("heading", { name: /is elected for term 2/ })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /is elected for term 2|now leads/ })).toBeVisible();
     await expect(still(page)).toHaveCount(0);
   },
 );

@@ -39,13 +39,13 @@ it.each([
   [`${STORE}; at 5; slow-disk n2 4; at 13`, [/^n2 waits for its disk, and sends no heartbeats$/, /^n2 waited for/]],
   [
     `${STORE}; at 5; pause n1 n3; at 13; resume n1 n3; at 17`,
-    [/^Writes have stalled for/, /^\d+ failed.* took effect$/],
+    [/^Writes have stalled for/, /^\d+ failed.* took effect(?: anyway)?$/],
   ],
   [`${STORE}; at 5; lossy n2 n1 50; at 6; cut-one-way n3 n1; at 7`, [/^Up to 50% of/, /^n1 cannot hear n3$/]],
   [`${STORE}; at 5; slow-network 3000; at 12`, [/^Messages between members take up to 3\ss$/]],
   [`${LOCK}; at 0.5; crash n1; at 3.5`, [/^A held the lock throughout$/]],
-  [`${LOCK}; at 0.5; crash n1 n2; at 10; restart n1; at 13`, [/^the lock stayed assigned to A$/]],
-  [`${LOCK}; at 0.5; slow-disk n1 4; at 3`, [/^A keeps the lock$/, /^none has failed$/]],
+  [`${LOCK}; at 0.5; crash n1 n2; at 10; restart n1; at 13`, [/^the lock stayed assigned to A meanwhile$/]],
+  [`${LOCK}; at 0.5; slow-disk n1 4; at 3`, [/^A keeps the lock$/, /^none has failed so far$/]],
   [`${LOCK}; at 0.5; crash A n1; at 7; restart n1; at 14`, [/^A lost the lock$/]],
 ])("%s", async (script, expected) => {
   const { spec, run, view } = await ScriptedRun.of(script);

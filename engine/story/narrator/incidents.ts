@@ -62,12 +62,12 @@ function stallWords({ stalls, stalledFor }: Incident): Localized | false {
 }
 
 function failureWords({ stalls, failed, applied, hasDelayedWrite }: Incident): Localized | false {
-  if (failed === 0) return hasDelayedWrite && ["none has failed", "没有写入失败"];
+  if (failed === 0) return hasDelayedWrite && ["none has failed so far", "目前没有写入失败"];
   const subject = stalls.length > 0 ? `${failed}` : `${failed} ${failed === 1 ? "write" : "writes"}`;
   if (applied === 0) return [`${subject} failed`, `${failed} 次写入失败`];
   return applied === failed
     ? [`${subject} failed, but took effect`, `${failed} 次写入失败但已生效`]
-    : [`${subject} failed, of which ${applied} took effect`, `${failed} 次写入失败，其中 ${applied} 次已生效`];
+    : [`${subject} failed, of which ${applied} took effect anyway`, `${failed} 次写入失败，其中 ${applied} 次已生效`];
 }
 
 /** A member that is elected again is no other leader. */
@@ -80,7 +80,7 @@ function lockWords(is: LockOutcome["is"], name: string, tense: Tense): Localized
   if (is === "lost") return [`${name} lost the lock`, `${name} 失去了锁`];
   return is === "kept"
     ? [`${name} ${tense("keeps the lock", "held the lock throughout")}`, `其间 ${name} 一直持有锁`]
-    : [`the lock ${tense("stays", "stayed")} assigned to ${name}`, `锁一直记在 ${name} 名下`];
+    : [`the lock ${tense("stays", "stayed")} assigned to ${name} meanwhile`, `其间锁一直记在 ${name} 名下`];
 }
 
 /** One line. Null if the incident has cost nothing so far. */

@@ -1,4 +1,7 @@
 /** The headline of a run with lock clients, with its rules for the faults of etcd's members. */
+import { causeSentence } from "../../../../engine/api/incidents.ts";
+import { type Micros, SECOND } from "../../../../engine/index.ts";
+import { inLang } from "../../../i18n/messages.ts";
 import { stallNews } from "../../stage/waits/stalls.ts";
 import type { HeadlineOf } from "./choose.ts";
 import { lockHeadlineWith } from "./lock-order.ts";
@@ -6,7 +9,10 @@ import type { LockFacts } from "./lock-rules.ts";
 import type { Headline } from "./rule.ts";
 import { stated } from "./stated.ts";
 import { freshAftermath, riskText, stallUnderLeader } from "./trouble-rules.ts";
-import { faultsText, inOneLine } from "./trouble.ts";
+import { faultsText, incidentOf, inOneLine } from "./trouble.ts";
+
+/** A new leader makes the leases' timers jump, so its result says why before the cost follows. */
+const LEASES_EXPLAINED: Micros = 1.5 * SECOND;
 
 /** A paused member looks connected, so the faults stand before what follows from a missing quorum. */
 function faultsWithoutQuorum({ view, language, election }: LockFacts, rest: () => Headline): Headline | null {
@@ -24,8 +30,13 @@ function costUnderLock(facts: LockFacts, rest: () => Headline): Headline | null 
   // A key that blocks the lock in vain is trouble too, and keeps the title.
   if (topic === "lock" && ["abandoned", "dead"].includes(facts.summary.verdict.is))
     return { ...usual, detail: news.detail };
-  const isResult = event !== undefined && event === facts.election?.title;
-  return isResult || (topic === "lock" && stallNews(facts.view, facts.language) === null) ? news : null;
+  const { view, language, election } = facts;
+  const isResult = event !== undefined && event === election?.title;
+  if (isResult && view.at - (election.wonAt ?? 0) < LEASES_EXPLAINED) {
+    const cause = causeSentence(incidentOf(view)?.cause);
+    return { ...usual, title: inOneLine([cause && inLang(cause, language.lang), usual.title], language) };
+  }
+  return isResult || (topic === "lock" && stallNews(view, language) === null) ? news : null;
 }
 
 /** A lock's usual state keeps the title, and the fault stands under it. */

@@ -1,6 +1,7 @@
 /** The headline of Raft's own picture. The steps under it say what a request does, so the title is about the cluster. */
+import { causeAt, causeWords, PAST } from "../../../../engine/api/incidents.ts";
 import type { Language } from "../../../i18n/language.ts";
-import { defineMessages } from "../../../i18n/messages.ts";
+import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { formatRoughSpan } from "../../../i18n/span.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -20,12 +21,16 @@ const MESSAGES = defineMessages({
   zh: { stalled: (time) => `写入曾有 ${time} 无法提交` },
 });
 
-/** The cost of the last stall, from its end until the user's next fault or request. */
+/** The cause and the length of the last stall, from its end until the user's next fault or request. */
 function stallText(view: Mirror, language: Language): string | null {
   const { from = 0, to = null } = [...view.cost.stalls.values()].at(-1) ?? {};
   const askedAt = [...view.clients.values()].map(({ requests }) => requests.at(-1)?.askedAt ?? 0);
   if (to === null || Math.max(lastActionAt(view), ...askedAt) > to) return null;
-  return MESSAGES[language.lang].stalled(formatRoughSpan(language, to - from));
+  const change = [...view.cost.leaderChanges.values()].findLast(({ at }) => at >= from);
+  const cause = change && causeAt(view.cost.causes.values(), change.at, change.process);
+  const words = cause && causeWords(cause, PAST);
+  const stalled = MESSAGES[language.lang].stalled(formatRoughSpan(language, to - from));
+  return words ? `${inLang(words, language.lang)} · ${stalled}` : stalled;
 }
 
 export const registerHeadline: HeadlineOf = (view, language, { chain } = {}) => {

@@ -11,7 +11,9 @@ import { stallUnderLeader } from "./trouble-rules.ts";
 const RULES: readonly Rule<store.StoreFacts>[] = [
   // This only replaces the detail.
   stoppedSteps,
+  // These say more than the steps under them.
   trouble.lateWriteInSteps,
+  trouble.unexplainedElection,
   // The steps are moving, or are over.
   (facts) => (isStuck(facts.chain) ? null : aboutSteps(facts)),
   // Nothing can commit, or the steps are stuck.

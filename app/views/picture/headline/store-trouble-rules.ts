@@ -4,6 +4,8 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import { accountFor, confOf, leaderId } from "../../../shared/view/facts.ts";
 import { lastAction, lastActionAt } from "../../../shared/view/last-action.ts";
 import { hasCommandAfter } from "../systems/etcd/chains.ts";
+import { isHandover } from "../systems/raft/chains.ts";
+import { causeOf } from "../systems/raft/election-cause.ts";
 import { noteText } from "./note-text.ts";
 import type { Headline } from "./rule.ts";
 import { comingExpiry, type StoreFacts } from "./store-rules.ts";
@@ -38,6 +40,16 @@ export function leaderless({ view, language, election }: StoreFacts): Headline |
   if (election?.wonAt !== null) return null;
   const title = inOneLine([faultsText(view, language), election.title], language);
   return { title, detail: costText(view, language) ?? election.detail };
+}
+
+/** Where step 1 names no fault, as when several have cost the quorum, the title lists them. */
+export function unexplainedElection(facts: StoreFacts): Headline | null {
+  const { chain, view } = facts;
+  if (chain?.kind !== "election" || isHandover(chain.legs)) return null;
+  const [first] = causeOf(chain, view)?.obstacles ?? [];
+  return first === undefined || (first.kind === "lost-quorum" && first.because === undefined)
+    ? leaderless(facts)
+    : null;
 }
 
 /** It stays until the next command or fault. */

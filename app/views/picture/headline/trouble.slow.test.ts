@@ -47,6 +47,15 @@ it.each([
     `${LATE_PUT}; at 11`,
     "n2 waited for its disk. n1 now leads. | Writes stalled for 1.7 s · 1 failed, but took effect · the leader changed once",
   ],
+  [
+    "run; at 2; crash n1; at 4",
+    /^n1 crashed\. n3 is elected for term 2\. A still holds the lock\. \| .* restarts the leases’ timers/,
+  ],
+  [
+    `${WRITING}; slow-disk n1 3; at 8; crash n3; at 12`,
+    /^n3 is down\. n1 waits for its disk\. The cluster has no leader\./,
+  ],
+  ["run raft; at 1; crash n5; at 2", /· n5 crashed · no write could commit for \d+ ms$/],
   [HANDOVER, /^n2 hands over to n1, so no timer has to run out\./],
   [
     `${HANDOVER}; at 5`,
@@ -61,7 +70,7 @@ it.each([
     "n2 applies the membership change “add voter n4”. | n4 is a member, but has not started. One more failure stops all writes.",
   ],
   [
-    "run; at 2; crash n1; at 4",
+    "run; at 2; crash n1; at 5",
     "n1 crashed. n3 now leads. | Writes stalled for 961 ms · the leader changed once · A held the lock throughout",
   ],
   [

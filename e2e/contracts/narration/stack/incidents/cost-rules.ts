@@ -108,16 +108,26 @@ function lostLock(facts: Facts, who: string): boolean {
   });
 }
 
+/** The Raft page gives the length of the last stall alone. */
+export const LAST_STALL: Rule = [
+  new RegExp(`no write could commit for (${TIME})`),
+  ({ truth }, time) => {
+    const [narrow, wide] = truth.costs.incidents(truth.at);
+    const least = lengthOf(narrow.stalls.at(-1)?.blocked.slice(-1) ?? [], truth.at);
+    return timeIn(time) >= least - ROUNDING && timeIn(time) <= lengthOf(wide.stalls.slice(-1), truth.at) + ROUNDING;
+  },
+];
+
 export const COST_RULES: readonly Rule[] = [
   [new RegExp(`Writes (have )?stalled (?:(twice|\\d+ times), )?for (${TIME})(?: in all)?`), hasStalled],
-  [/(\d+) (?:writes? )?failed(?:(, but took effect)|, of which (\d+) took effect)?/, haveFailed],
-  [/none has failed/, noneHasFailed],
+  [/(\d+) (?:writes? )?failed(?:(, but took effect)|, of which (\d+) took effect anyway)?/, haveFailed],
+  [/none has failed so far/, noneHasFailed],
   [
     /[Tt]he leader changed (once|twice|\d+ times)/,
     ({ truth }, times) => isBetween(truth, countIn(times), (incident) => leaderChangesIn(truth, incident)),
   ],
   [/(\w) keeps the lock/, (facts, who) => isStalled(facts) && keptLock(true)(facts, who)],
   [/(\w) held the lock throughout/, keptLock(true)],
-  [/the lock stay(?:s|ed) assigned to (\w)/, keptLock(false)],
+  [/the lock stay(?:s|ed) assigned to (\w) meanwhile/, keptLock(false)],
   [/(\w) lost the lock/, lostLock],
 ];

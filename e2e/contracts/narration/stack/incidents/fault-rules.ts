@@ -123,9 +123,11 @@ function isHandingOver({ truth: { faults, at } }: Facts, from: string, to: strin
   return isCauseOfCampaign(faults, to, at, `${from} hands over to ${to}`);
 }
 
+export const CAUSE_OF_WIN: Rule = [new RegExp(`(${CAUSE})`), isCauseOfWin];
+
 export const INCIDENT_RULES: readonly Rule[] = [
   ...FAULT_RULES,
-  [new RegExp(`(${CAUSE})`), isCauseOfWin],
+  CAUSE_OF_WIN,
   [
     new RegExp(`(n\\d)’s disk takes up to (${TIME}) for an fsync`),
     ({ truth }, id, time) => truth.slowDisks.has(id) && isAbout(timeIn(time), truth.faults.fsyncs.get(id) ?? 0),

@@ -1,6 +1,8 @@
 /** The sentences of the headline, of a member's notes and of a client's card. */
 import type { ConfState } from "../../../../../engine/raft/types.ts";
 import { CLUSTER_RULES } from "../cluster-rules.ts";
+import { LAST_STALL } from "../incidents/cost-rules.ts";
+import { CAUSE_OF_WIN } from "../incidents/fault-rules.ts";
 import { type Facts, idOf, isSameSet, type Rule } from "../rule.ts";
 import { isMajority, lastIndexOf, nameOf, type RegisterTruth, type Request, votersOf } from "./truth.ts";
 
@@ -148,6 +150,8 @@ export const HEADLINE_RULES: Rules = [
   ],
   [/(\d) of (\d) up/, (facts, up, all) => areUp(facts, up, all)],
   [/committed up to (\d+)/, ({ truth }, index) => truth.committed.length - 1 === Number(index)],
+  CAUSE_OF_WIN,
+  LAST_STALL,
   [/nothing committed yet/, ({ truth }) => truth.committed.length === 0],
   [/partition (.+)/, ({ truth }, sizes) => sizesOfSides(truth).join(" | ") === sizes],
   [/joint configuration: (.+) → (.+)/, isJoint],
