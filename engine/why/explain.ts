@@ -123,7 +123,10 @@ function specificReasons(reader: ChartReader, event: number, at: Micros): Reason
   const [{ bands, grants }, { writes }] = [reader.chart, reader.chart.account];
   const band = bands.findLast(({ began }) => began === event);
   if (band?.kind === "holder")
-    return (covers(band, at) ? whyStillBelieves(reader, band, at) : undefined) ?? whyBelieves(reader, band);
+    return (
+      (covers(band, at) ? whyStillBelieves(reader, band, at) : undefined) ??
+      whyBelieves(reader, band, covers(band, at) ? at : band.from)
+    );
   if (band?.kind === "primary") return whyPrimary(reader, band);
   if (band?.kind === "waiting") return whyWaits(reader, band, covers(band, at) ? at : band.from);
   const write = writes.find((one) => one.event === event && one.fate !== "accepted");

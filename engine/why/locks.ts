@@ -149,12 +149,18 @@ function firstRequestFor(reader: ChartReader, { lane, began }: ChartBand): numbe
   return reader.chain(began, since).findLast((link) => reader.lane(link) === lane && reader.type(link) === "sent") ?? 0;
 }
 
-export function whyBelieves(reader: ChartReader, belief: ChartBand): Reasons {
+export function whyBelieves(reader: ChartReader, belief: ChartBand, at = belief.from): Reasons {
   const { lane, began, from } = belief;
   const { grants, account, bands } = reader.chart;
   const [who, ends] = [reader.id(lane), [[began]] as const];
   const asks = stepAt(reader, firstRequestFor(reader, belief), { kind: "asksForLock", who });
   const own = grantAt(reader, lane, from);
+  const later = own === undefined ? grantAt(reader, lane, at) : undefined;
+  // A failover can make a wrong belief true.
+  if (later !== undefined) {
+    const steps = [asks, { at: later.from, lane, phrase: { kind: "getsLock", who } } as const];
+    return { title: { kind: "whyHolds", who }, gist: { kind: "hasLock", who }, steps, ends };
+  }
   if (own === undefined) {
     const why = account.overlaps.find(({ event }) => event === began)?.why;
     const isUnjudged =

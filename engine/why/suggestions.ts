@@ -67,7 +67,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
       },
     belief && {
       title: {
-        kind: [belief.from, now].every((at) => grantAt(reader, belief.lane, at)) ? "whyHolds" : "whyBelieves",
+        kind: grantAt(reader, belief.lane, now) ? "whyHolds" : "whyBelieves",
         who: reader.id(belief.lane),
       },
       question: { about: "process", id: reader.id(belief.lane), at: now },

@@ -110,3 +110,17 @@ it.each([
   expect(lines[0]).toMatch(first);
   expect(lines.join()).not.toMatch(/term|vote|timer|heartbeat/);
 });
+
+it("a belief that a failover has made true is explained as a hold, and is not said to go on", async () => {
+  const run = await ScriptedRun.of(
+    "run program=redis-token-published; at 0.6; split n1; at 2.4; crash n2; at 3.8; restart n2; at 6.8; heal; at 7.5",
+  );
+  const believer = present(
+    run.view.lab?.clients.find(({ standing }) => standing === "holder"),
+    "a holder",
+  );
+  const hold = run.view.lab?.held.at(-1);
+  expect(hold?.from).toBeGreaterThan(run.view.lab!.believed.findLast(({ client }) => client === believer.id)!.from);
+  expect(answersIn(run).ask({ about: "process", id: believer.id }).kind).toBe("whyHolds");
+  expect(drawnSystemOf(run.view).headline(run.view, languageOf("en")).title).not.toContain("still holds");
+});

@@ -44,7 +44,7 @@ it.each([
   [`${STORE}; at 5; lossy n2 n1 50; at 6; cut-one-way n3 n1; at 7`, [/^Up to 50% of/, /^n1 cannot hear n3$/]],
   [`${STORE}; at 5; slow-network 3000; at 12`, [/^Messages between members take up to 3\ss$/]],
   [`${LOCK}; at 0.5; crash n1; at 3.5`, [/^A held the lock throughout$/]],
-  [`${LOCK}; at 0.5; crash n1 n2; at 10; restart n1; at 13`, [/^the lock stayed assigned to A meanwhile$/]],
+  [`${LOCK}; at 0.5; crash n1 n2; at 10; restart n1; at 13`, [/^the lock stayed with A meanwhile$/]],
   [`${LOCK}; at 0.5; slow-disk n1 4; at 3`, [/^A keeps the lock$/, /^none has failed so far$/]],
   [`${LOCK}; at 0.5; crash A n1; at 7; restart n1; at 14`, [/^A lost the lock$/]],
 ])("%s", async (script, expected) => {

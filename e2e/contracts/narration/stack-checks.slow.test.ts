@@ -229,7 +229,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "the leader changed twice",
       "A keeps the lock",
       "B held the lock throughout",
-      "the lock stayed assigned to A meanwhile",
+      "the lock stayed with A meanwhile",
       "A lost the lock",
     ],
   ],

@@ -80,7 +80,7 @@ function lockWords(is: LockOutcome["is"], name: string, tense: Tense): Localized
   if (is === "lost") return [`${name} lost the lock`, `${name} 失去了锁`];
   return is === "kept"
     ? [`${name} ${tense("keeps the lock", "held the lock throughout")}`, `其间 ${name} 一直持有锁`]
-    : [`the lock ${tense("stays", "stayed")} assigned to ${name} meanwhile`, `其间锁一直记在 ${name} 名下`];
+    : [`the lock ${tense("stays", "stayed")} with ${name} meanwhile`, `其间锁一直记在 ${name} 名下`];
 }
 
 /** One line. Null if the incident has cost nothing so far. */

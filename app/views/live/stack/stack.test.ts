@@ -156,7 +156,7 @@ it("slow disks are named in the headline and on the timeline", async () => {
   await type("put a 1");
   for (const span of [0, 6 * SECOND]) {
     await wait(span);
-    expect(headlineOf(view(), languageOf("en")).detail).toMatch(/^An fsync takes up to 15 s on n/);
+    expect(headlineOf(view(), languageOf("en")).title).toMatch(/n2 waits? for (?:its disk|their disks)/);
   }
   const lane = liveLanes(view(), view().at, languageOf("en")).at(-1)!;
   expect([lane.name, lane.bands.at(-1)!.label]).toEqual(["disks", "n1 and n2: slow"]);

@@ -8,17 +8,17 @@ import { lockHeadlineWith } from "./lock-order.ts";
 import type { LockFacts } from "./lock-rules.ts";
 import type { Headline } from "./rule.ts";
 import { stated } from "./stated.ts";
-import { freshAftermath, riskText, stallUnderLeader } from "./trouble-rules.ts";
-import { faultsText, incidentOf, inOneLine } from "./trouble.ts";
+import { freshAftermath, riskText, stallText, stallUnderLeader } from "./trouble-rules.ts";
+import { incidentOf, inOneLine } from "./trouble.ts";
 
 /** A new leader makes the leases' timers jump, so its result says why before the cost follows. */
 const LEASES_EXPLAINED: Micros = 1.5 * SECOND;
 
-/** A paused member looks connected, so the faults stand before what follows from a missing quorum. */
+/** A paused member looks connected, so the faults take the place of the words on a missing quorum. */
 function faultsWithoutQuorum({ view, language, election }: LockFacts, rest: () => Headline): Headline | null {
-  if (election?.wonAt !== null || view.status.hasQuorum) return null;
-  const usual = rest();
-  return { ...usual, detail: inOneLine([faultsText(view, language), usual.detail], language) };
+  const hasPause = [...view.members.values()].some(({ liveness }) => liveness === "paused");
+  if (election?.wonAt !== null || view.status.hasQuorum || !hasPause) return null;
+  return { ...rest(), detail: stallText(view, language) };
 }
 
 /** The cost of a stall takes the place of the election's result and of the lock's usual state. */

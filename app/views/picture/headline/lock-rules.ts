@@ -149,10 +149,15 @@ export function isResultNews(facts: LockFacts, wonAt: Micros): boolean {
 }
 
 /** Empty unless the lock has had one holder since that time. */
-export function holderRemark({ lab, language, summary }: LockFacts, since: Micros): string {
+export function holderRemark({ view, lab, language, summary }: LockFacts, since: Micros): string {
   const messages = MESSAGES[language.lang];
   const { hold, holder } = holdOf(lab);
   if (hold === undefined || holder === undefined || hold.from > since) return "";
+  // A failover can make a wrong belief true, and that client has not held the lock all along.
+  const wasWrong = [...view.spans.values()].some(
+    ({ kind, process, to }) => kind === "stale-holder" && process === holder.id && to !== null && to >= hold.from,
+  );
+  if (wasWrong) return "";
   const who = clientName(holder.id);
   if (summary.verdict.is === "abandoned") return messages.orphanStays(who);
   return (holder.believes ? messages.stillHolds : messages.keyStays)(who);

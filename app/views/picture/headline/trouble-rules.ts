@@ -1,5 +1,6 @@
 /** The headline's rules for a fault of etcd's members, its consequence and its cost. */
 import { INCIDENT_PAUSE } from "../../../../engine/api/incidents.ts";
+import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { confOf } from "../../../shared/view/facts.ts";
 import { lastAction } from "../../../shared/view/last-action.ts";
@@ -28,15 +29,21 @@ const MESSAGES = defineMessages({
   },
 });
 
+/** A title with longer faults than this leaves their consequence to the line under it. */
+const FAULTS_IN_TITLE_MAX = 50;
+
+export const stallText = (view: Mirror, language: Language): string =>
+  inOneLine([faultsText(view, language), MESSAGES[language.lang].stalled], language);
+
 /** A stall in which a member still leads: its disk, its followers' disks or its links hold the writes up. */
 export function stallUnderLeader({ view, language, election }: Facts): Headline | null {
   if (view.etcd === null || election?.wonAt === null || !isStalled(view)) return null;
-  const { silentLeader, stalled } = MESSAGES[language.lang];
+  const { silentLeader } = MESSAGES[language.lang];
   const silent = view.slow.syncs.find(({ id, isSilent }) => isSilent && id === view.status.leader);
   const faults = faultsText(view, language);
   // A handover and a new leader's first entry stall writes too, and have their own words.
   if (faults === "" || (!silent && election !== null && view.at - election.wonAt < view.timing.tick)) return null;
-  const title = silent ? silentLeader(silent.id) : inOneLine([faults, stalled], language);
+  const title = silent ? silentLeader(silent.id) : stallText(view, language);
   return { title, detail: costText(view, language) ?? "" };
 }
 
@@ -54,7 +61,7 @@ export function aftermath({ view, language }: Facts): Headline | null {
 export function freshAftermath(facts: Facts): Headline | null {
   const { view, chain } = facts;
   const incident = chain === null ? incidentOf(view) : null;
-  const at = incident && (incident.to ?? recoveredAt(incident));
+  const at = incident && (recoveredAt(incident) ?? incident.to);
   return at !== null && view.at - at < INCIDENT_PAUSE ? aftermath(facts) : null;
 }
 
@@ -83,8 +90,12 @@ function riskOf(view: Mirror): "lastVoters" | "fragile" | "tooSlow" | "goOn" {
 }
 
 export function standingFault(facts: Facts): Headline | null {
-  const title = riskText(facts);
   const { view, language } = facts;
+  const title = riskText(facts);
+  if (title === "") return null;
   // A slow disk that has not been used yet is no part of the last incident.
-  return title === "" ? null : { title, detail: (incidentOf(view)?.to === null && costText(view, language)) || "" };
+  const cost = (incidentOf(view)?.to === null && costText(view, language)) || "";
+  const faults = faultsText(view, language);
+  if (faults.length <= FAULTS_IN_TITLE_MAX) return { title, detail: cost };
+  return { title: faults, detail: cost || MESSAGES[language.lang][riskOf(view)] };
 }

@@ -79,7 +79,7 @@ it.each([
   ],
   [
     "run; at 2; crash n2; pause n3; at 5",
-    /^The cluster has no quorum\..* \| n2 is down\. n3 is paused\. Nothing commits/,
+    /^The cluster has no quorum\..* \| n2 is down\. n3 is paused\. No write can commit/,
   ],
 ])("the headline after %s", async (script, expected) => {
   const { view } = await ScriptedRun.of(script);

@@ -58,6 +58,8 @@ export interface Chain {
   readonly entry: LogEntryView | undefined;
   /** Its request was carried out, but its condition was false. */
   readonly isInVain?: boolean;
+  /** Its client's card shows a later request. */
+  readonly isSuperseded?: boolean;
   /** The member whose fault has caused an election. */
   readonly culprit?: ProcessId | undefined;
 }

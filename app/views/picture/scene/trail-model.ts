@@ -57,7 +57,9 @@ export function trailOf(scene: SceneContent): Trail | null {
     if (step.state === "to-come") break;
     const isFailed = step.state === "stuck" || step.state === "failed";
     const strength = isFailed ? "failed" : step === current ? "now" : "past";
-    const legs = ofKind(chain.legs, ...(LEGS[step.name] ?? [])).filter(({ start }) => start <= view.at);
+    const legs = ofKind(chain.legs, ...(LEGS[step.name] ?? [])).filter(
+      ({ start, kind }) => start <= view.at && !(kind === "ask" && chain.isSuperseded),
+    );
     // A copy may be sent again, and only its last try counts.
     const latest = legs.filter((leg) => legs.findLast(({ kind, to }) => kind === leg.kind && to === leg.to) === leg);
     const isLost = step.name === "copies" && step.state === "failed" && runsRaft(view);

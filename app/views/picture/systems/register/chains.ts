@@ -115,7 +115,8 @@ function writeChain(view: Mirror, legs: readonly Leg[]): Chain {
     return outcome === "unknown" ? "failed" : "done";
   };
   if (inputOf(legs) !== undefined) steps.push({ name: "answers", state: answerState() });
-  const chain = { ...logged, steps };
+  const latest = legs[0] && view.clients.get(legs[0].from)?.requests.at(-1);
+  const chain = { ...logged, steps, isSuperseded: latest !== undefined && latest !== callOf(view, legs) };
   return ofKind(legs, "refusal").length > 0 ? failed(chain) : chain;
 }
 

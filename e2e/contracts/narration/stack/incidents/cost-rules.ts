@@ -128,6 +128,6 @@ export const COST_RULES: readonly Rule[] = [
   ],
   [/(\w) keeps the lock/, (facts, who) => isStalled(facts) && keptLock(true)(facts, who)],
   [/(\w) held the lock throughout/, keptLock(true)],
-  [/the lock stay(?:s|ed) assigned to (\w) meanwhile/, keptLock(false)],
+  [/the lock stay(?:s|ed) with (\w) meanwhile/, keptLock(false)],
   [/(\w) lost the lock/, lostLock],
 ];
