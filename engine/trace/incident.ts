@@ -10,6 +10,8 @@ export interface LockOutcome {
   /** `assigned`: the servers kept it for a client that no longer used it. */
   readonly is: "kept" | "assigned" | "lost";
   readonly client: ProcessId;
+  /** When it was lost. A new leader restarts the leases, so that may be long after the stall. */
+  readonly at?: Micros;
 }
 
 export interface Incident extends Interval {
@@ -102,6 +104,6 @@ function lockOutcome(
     )
   )
     return { is: "kept", client };
-  if (to !== null && to <= at && ending !== "released") return { is: "lost", client };
+  if (to !== null && to <= at && ending !== "released") return { is: "lost", client, at: to };
   return covers(hold, end) ? { is: "assigned", client } : null;
 }

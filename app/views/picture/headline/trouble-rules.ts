@@ -57,12 +57,13 @@ export function aftermath({ view, language }: Facts): Headline | null {
   return { title: outcomeText(view, incident, language) || MESSAGES[language.lang].recovered, detail };
 }
 
-/** For a few seconds, the cause of a stall or an election says more than the faults that remain. */
+/** For a few seconds after a recovery or a lost lock, the incident says more than the faults that remain. */
 export function freshAftermath(facts: Facts): Headline | null {
   const { view, chain } = facts;
   const incident = chain === null ? incidentOf(view) : null;
   const at = incident && (recoveredAt(incident) ?? incident.to);
-  return at !== null && view.at - at < INCIDENT_PAUSE ? aftermath(facts) : null;
+  const isFresh = at !== null && view.at - Math.max(at, incident?.lock?.at ?? 0) < INCIDENT_PAUSE;
+  return isFresh ? aftermath(facts) : null;
 }
 
 /** The faults of a cluster that still commits, and how close it is to a stall. Empty if it has none. */

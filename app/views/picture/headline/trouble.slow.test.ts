@@ -56,6 +56,10 @@ it.each([
     /^n3 is down\. n1 waits for its disk\. The cluster has no leader\./,
   ],
   ["run raft; at 1; crash n5; at 2", /· n5 crashed · no write could commit for \d+ ms$/],
+  [
+    "run etcd services=off members=5; at 6; crash n5; at 7; split n1 n2; at 13; heal; at 17",
+    /^n5 was down\. n3 and n4 were cut off\. \| Writes stalled/,
+  ],
   [HANDOVER, /^n2 hands over to n1, so no timer has to run out\./],
   [
     `${HANDOVER}; at 5`,
@@ -95,4 +99,9 @@ it.each([
   ["run raft; at 1; slow-network 180; at 6", ["✓ 1 votes come back too late", "✓ 2 3 timers run out"]],
 ])("the first steps after %s", async (script, expected) => {
   expect(describeStack((await ScriptedRun.of(script)).view, "en").slice(1, 3)).toEqual(expected);
+});
+
+it("no step says that a paused client wakes", async () => {
+  const { view } = await ScriptedRun.of("run servers=5 writer=on; at 2; slow-network 250; at 4; pause B; at 7");
+  expect(describeStack(view, "en")).toContain("▶ 5 B is paused");
 });

@@ -67,17 +67,27 @@ export function faultsText(view: Mirror, language: Language): string {
   return inOneLine(sentences.slice(0, FAULTS_NAMED), language);
 }
 
-/** The faults at the end of the last stall, or else just before the last of them was repaired. */
-function pastFaultsText(view: Mirror, { stalls, from }: Incident, language: Language): string {
+/** The times at which a fault has ended since the last stall began, or without one, during the incident. */
+function repairsIn(view: Mirror, { stalls, from }: Incident): Micros[] {
+  const since = stalls.at(-1)?.from ?? from;
+  return faultIntervals(accountFor(view)).flatMap(({ to }) => (to !== null && to > since ? to : []));
+}
+
+/** The faults just before the first repair in the last stall, or at its end. Without a stall, before the last repair. */
+function pastFaults(view: Mirror, incident: Incident, { lang }: Language): string[] {
   const account = accountFor(view);
-  const stall = stalls.at(-1);
-  const repairs = faultIntervals(account).flatMap(({ to }) => (to !== null && to > (stall?.from ?? from) ? to : []));
-  const at = stall ? Math.min(stall.to ?? view.at, ...repairs) : Math.max(from, ...repairs);
-  const faults = faultsAt(account, at - 1, account.servers).slice(0, FAULTS_NAMED);
-  return inOneLine(
-    faults.map((fault) => inLang(faultSentence(fault, PAST), language.lang)),
-    language,
-  );
+  const [stall, repairs] = [incident.stalls.at(-1), repairsIn(view, incident)];
+  const at = stall ? Math.min(stall.to ?? view.at, ...repairs) : Math.max(incident.from, ...repairs);
+  return faultsAt(account, at - 1, account.servers)
+    .slice(0, FAULTS_NAMED)
+    .map((fault) => inLang(faultSentence(fault, PAST), lang));
+}
+
+/** A leader's loss does not explain a stall that needed a repair to end, or a quorum that several faults have cost. */
+function isWholeCause(view: Mirror, incident: Incident): boolean {
+  const [first] = incident.cause?.obstacles ?? [];
+  if (first?.kind === "lost-quorum") return first.because !== undefined;
+  return first?.kind !== "crash" || repairsIn(view, incident).every((at) => at > (incident.stalls.at(-1)?.to ?? 0));
 }
 
 /** What went wrong, and who leads as a result. Empty if neither is known. */
@@ -86,13 +96,13 @@ export function outcomeText(view: Mirror, incident: Incident, language: Language
   const change = incident.leaderChanges.at(-1);
   // A later stall has a cause of its own.
   const isLatest = change !== undefined && change.at >= (incident.stalls.at(-1)?.from ?? 0);
-  const cause = isLatest ? causeSentence(incident.cause) : null;
+  const cause = isLatest && isWholeCause(view, incident) ? causeSentence(incident.cause) : null;
   const result =
     isLatest &&
     change.process === view.status.leader &&
     (change.before === change.process ? leadsAgain : nowLeads)(change.process);
-  const what = cause ? inLang(cause, language.lang) : pastFaultsText(view, incident, language);
-  return inOneLine([what, result], language);
+  const what = cause ? [inLang(cause, language.lang)] : pastFaults(view, incident, language);
+  return inOneLine([...what, what.length < FAULTS_NAMED && result], language);
 }
 
 /** Null if the latest incident has cost nothing. */

@@ -6,6 +6,7 @@ import { useExternalNews } from "../../external/news.ts";
 import { wordedLines } from "../../panels/etcd/shell-messages.ts";
 import type { Headline } from "../../../picture/headline/rule.ts";
 import { storeHeadline } from "../../../picture/headline/store-headline.ts";
+import { incidentOf } from "../../../picture/headline/trouble.ts";
 import { pathData } from "../../../picture/marks/geometry.ts";
 import type { Room } from "../../../picture/scene/layout.ts";
 import { applyOf, boxAt, laneAt } from "../../../picture/scene/routes.ts";
@@ -47,7 +48,7 @@ export default function TerminalStack({ typing, ...props }: FrameProps & { reado
     const { title, warning, tone } = external;
     if (isGateway) return { title, detail: warning || usual.title, ...(tone === "danger" && { topic: "alarm" }) };
     const isInviting = hasHints && !hasActed && cause.chain === null && view.status.leader !== null;
-    return isInviting ? { title: invitation, detail: about } : usual;
+    return isInviting && incidentOf(view) === null ? { title: invitation, detail: about } : usual;
   };
   return (
     <Column {...props} layers={layers} chain={cause.chain} incident={null} headline={headline()}>

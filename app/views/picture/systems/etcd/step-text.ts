@@ -36,6 +36,7 @@ const MESSAGES = defineMessages({
     keysChange: (count: number) => `${count} keys change`,
     nextWakes: "a waiting client wakes",
     wakes: (names: string, count: number) => `${names} ${count === 1 ? "wakes" : "wake"}`,
+    cannotWake: (name: string) => `${name} is paused`,
     nextFires: "a watch fires",
     fires: (names: string, count: number) => (count === 1 ? `${names}’s watch fires` : `${count} watches fire`),
     clients: (count: number) => `${count} clients`,
@@ -54,6 +55,7 @@ const MESSAGES = defineMessages({
     keysChange: (count) => `${count} 个键发生变化`,
     nextWakes: "等待的客户端醒来",
     wakes: (names) => `${names} 醒来`,
+    cannotWake: (name) => `${name} 已停顿`,
     nextFires: "监听被触发",
     fires: (names, count) => (count === 1 ? `${names} 的监听被触发` : `${count} 个监听被触发`),
     clients: (count) => `${count} 个客户端`,
@@ -94,7 +96,7 @@ function writeText(step: ChainStep, chain: Chain, view: Mirror, language: Langua
   if (shared !== null) return shared;
   if (name === "asks") return messages.revokes(owner && nameOf(owner), endsOldLease(view, chain));
   if (name === "changes") return changeText(chain, view, owner && nameOf(owner), language);
-  return wakingText(state === "stuck", chain, view, language);
+  return wakingText(state, chain, view, language);
 }
 
 function changeText(chain: Chain, view: Mirror, owner: string | null, { lang }: Language): string {
@@ -120,13 +122,16 @@ function changeText(chain: Chain, view: Mirror, owner: string | null, { lang }: 
   return isInQueue && view.lab?.goal === "lock" && isNew && owner !== null ? messages.joins(owner) : messages.written;
 }
 
-function wakingText(isStuck: boolean, { legs }: Chain, view: Mirror, { lang, list }: Language): string {
+function wakingText(state: ChainStep["state"], { legs }: Chain, view: Mirror, { lang, list }: Language): string {
   const messages = MESSAGES[lang];
   const waking = wakingLegs(legs);
   const reached = waking.filter(({ stop }) => stop === undefined);
   const ids = [...new Set((reached.length > 0 ? reached : waking).map(({ to }) => to))];
   const names = ids.length > NAMED_MAX ? messages.clients(ids.length) : list(ids.map(namingOf(view, lang).nameOf));
-  if (isStuck) return messages.wakesStuck(ids.length === 1 ? names : null);
+  if (state === "stuck") return messages.wakesStuck(ids.length === 1 ? names : null);
+  const awaited = ids.length > 1 ? undefined : (ids[0] ?? view.lab?.queue[0]?.client);
+  const sleeper = view.lab?.clients.find(({ id, liveness }) => id === awaited && liveness === "paused");
+  if (state === "now" && sleeper) return messages.cannotWake(namingOf(view, lang).nameOf(sleeper.id));
   const isWatch = (view.lab === null || view.lab.goal === "listing") && ofKind(legs, "unblock").length === 0;
   if (ids.length === 0) return isWatch ? messages.nextFires : messages.nextWakes;
   return (isWatch ? messages.fires : messages.wakes)(names, ids.length);

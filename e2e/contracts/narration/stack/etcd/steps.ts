@@ -87,6 +87,7 @@ const RULES = withRaftSteps<Progress>({
       /(\d+) keys change/,
       ({ applied }, count) => given(!applied || applied.changes.length === Number(count), applied !== undefined),
     ],
+    [/([A-Z]) is paused/, ({ truth }, who) => given(truth.paused.has(who), false)],
     [/a waiting client wakes|a watch fires/, () => false],
   ],
   early: [
