@@ -64,7 +64,9 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
       const headline = headlineAt(replay, inMicros(at), language);
       const event = events.get(at);
       // A headline that only counts, such as the votes that are missing, is suggested once.
-      const wording = headline.title.replaceAll(/\b\d+\b/g, "");
+      const counted = headline.title.replaceAll(/\b\d+\b/g, "");
+      // A lock's state is the same news with and without its queue, which a member's fault moves into the title.
+      const wording = headline.topic === "lock" ? counted.replace(/[.。].*/, "") : counted;
       const isNews = wording !== before;
       before = wording;
       const suggestion = isNews ? suggestionOf(at, headline, event, language) : null;

@@ -2,7 +2,8 @@
 import { holdAt, spansAt } from "../../trace/account.ts";
 import { causeAt } from "../../trace/election-cause.ts";
 import type { Localized } from "../story.ts";
-import { causeSentence } from "./causes.ts";
+import { causeWords } from "./causes.ts";
+import { PAST } from "./phrases.ts";
 import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
@@ -15,8 +16,9 @@ function campaign({ who, at, account, quorum, figures: { rule, waited } }: Narra
   const [after, afterZh] =
     waited === undefined ? ["", ""] : [` after ${waited} ms without a heartbeat`, `${waited} ms 没有收到心跳，`];
   const { needs, all = 1 } = quorum ?? {};
+  const cause = rule === "election-timeout" ? causeAt(account.cost.causes, at, who) : undefined;
+  const why = cause && causeWords(cause, PAST);
   const text = sentences(
-    rule === "election-timeout" && causeSentence(causeAt(account.cost.causes, at, who)),
     rule === "election-timeout"
       ? [`Its election timer fired${after}.`, `${afterZh}它的选举计时器到期了。`]
       : CAMPAIGN_CAUSES[String(rule)],
@@ -24,6 +26,7 @@ function campaign({ who, at, account, quorum, figures: { rule, waited } }: Narra
       `It needs ${needs} votes of ${all}, including its own.`,
       `${all} 票中它需要 ${needs} 票，其中一票是它自己的。`,
     ],
+    why && [`The cause: ${why[0]}.`, `起因：${why[1]}。`],
   );
   return { title, text, claims: [{ is: "asks", who }], related: ["first-election", "split-vote", "vote-refused"] };
 }

@@ -188,7 +188,7 @@ describe("the store", () => {
     await sandbox.do({ type: "crash", process }).until(24);
     expect(watchRows(sandbox.etcd, "proxy").rows.map(({ delivered }) => delivered.length)).toEqual([4]);
     await sandbox.do({ type: "crash", process: present(leaderId(sandbox.view), "a leader") }).until(25);
-    expect(sandbox.headline.title).toBe("The cluster has no quorum.");
+    expect(sandbox.headline.title).toBe("n1 and n2 are down. The cluster has no quorum.");
   });
 
   it("keeps an expired lease on the timeline after its card has gone", async () => {

@@ -101,7 +101,7 @@ describe("narration of an unscripted run", () => {
       ]
     `);
     expect(narrationsOf(RUNS.crash)[3]?.text?.[0]).toMatchInlineSnapshot(
-      `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5, including its own."`,
+      `"Its election timer fired after 156 ms without a heartbeat. It needs 3 votes of 5, including its own. The cause: n5 crashed."`,
     );
   });
   it("describes a write that the minority loses", () =>
