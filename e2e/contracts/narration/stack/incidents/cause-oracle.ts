@@ -19,7 +19,7 @@ export interface Occasion {
   readonly at: number;
 }
 
-interface Reign extends Occasion {
+interface Leadership extends Occasion {
   readonly leader: string;
   readonly term: number;
   readonly from: number;
@@ -36,7 +36,7 @@ export const isAbout = (said: number, real: number): boolean => Math.abs(said - 
 const isHeartbeat = ({ body }: Journey): boolean => body.type === "Heartbeat" || body.type === "AppendEntries";
 const isAt = ({ at }: Named, time: number): boolean => (at ?? time) === time;
 
-export function reignAt(occasion: Occasion): Reign | undefined {
+export function leadershipAt(occasion: Occasion): Leadership | undefined {
   const { record, at } = occasion;
   const win = record.wins.findLast((one) => one.at <= at);
   if (win === undefined) return undefined;
@@ -56,7 +56,7 @@ export function campaignAt(record: FaultRecord, who: string, at: number): Noted<
 }
 
 /** From the departure of the last heartbeat that restarted the candidate's timer, until no more were due. */
-function silenceOf({ record, leader, candidate, from, at, endedAt }: Reign): Period {
+function silenceOf({ record, leader, candidate, from, at, endedAt }: Leadership): Period {
   const heard = record
     .journeys(leader, candidate ?? "")
     .findLast((one) => isHeartbeat(one) && one.deliveredAt <= at && one.body.term >= (one.metTerm ?? 0));
@@ -73,9 +73,9 @@ const isTimeOfAny = ({ takes }: Named, journeys: readonly Journey[]): boolean =>
   journeys.some((one) => takes === undefined || isAbout(takes, one.takes));
 
 /** The times in which the obstacle held up the heartbeats that the candidate missed. Empty if it did not. */
-function heldUp(reign: Reign, named: Named): Period[] {
-  const { record, leader, candidate } = reign;
-  const silence = silenceOf(reign);
+function heldUp(leadership: Leadership, named: Named): Period[] {
+  const { record, leader, candidate } = leadership;
+  const silence = silenceOf(leadership);
   const journeys = record.journeys(leader, candidate ?? "").filter((one) => one.at <= silence.to);
   if (named.kind === "pause" || named.kind === "disk") {
     const faults = record.of(leader, named.kind);
@@ -92,11 +92,11 @@ function heldUp(reign: Reign, named: Named): Period[] {
   const isRight =
     isTimeOfAny(named, missed) &&
     hit.some((one) => isAt(named, one.at)) &&
-    (named.kind !== "cut" || namesTheDeaf(reign, named));
+    (named.kind !== "cut" || namesCutOffVoters(leadership, named));
   return isRight ? missed.map(({ at }) => ({ from: at, to: at + record.heartbeat })) : [];
 }
 
-function namesTheDeaf({ record, leader, candidate, at }: Reign, { others }: Named): boolean {
+function namesCutOffVoters({ record, leader, candidate, at }: Leadership, { others }: Named): boolean {
   const voters = record.votersOf(candidate ?? leader, at).filter((id) => id !== leader);
   const deaf = voters.filter((id) => id === candidate || record.has(`${leader}>${id}`, at, "cut"));
   if (others === undefined) return true;
@@ -104,7 +104,7 @@ function namesTheDeaf({ record, leader, candidate, at }: Reign, { others }: Name
 }
 
 /** Whether each voter had this fault during the election timeout before the leader stepped down. */
-function keptFromAnswering({ record, leader, endedAt }: Reign, voters: readonly string[], named: Named): boolean {
+function keptFromAnswering({ record, leader, endedAt }: Leadership, voters: readonly string[], named: Named): boolean {
   const since = endedAt - record.timeout;
   const { kind } = named;
   if (kind === "crash" || kind === "stop" || kind === "pause" || kind === "disk") {
@@ -120,8 +120,8 @@ function keptFromAnswering({ record, leader, endedAt }: Reign, voters: readonly 
   return hit.every((journeys) => journeys.length > 0) && isTimeOfAny(named, hit.flat());
 }
 
-function hasSteppedDown(reign: Reign, named: Named): boolean {
-  const { record, leader, endedAt } = reign;
+function hasSteppedDown(leadership: Leadership, named: Named): boolean {
+  const { record, leader, endedAt } = leadership;
   const { voters = [], active = [] } =
     record.all("step-down").find((one) => one.who === leader && one.at === endedAt)?.why ?? {};
   const silent = voters.filter((id) => id !== leader && !active.includes(id));
@@ -130,12 +130,12 @@ function hasSteppedDown(reign: Reign, named: Named): boolean {
     silent.length > 0 &&
     isAt(named, endedAt) &&
     isSameSet(others, silent) &&
-    (because === undefined || keptFromAnswering(reign, silent, because))
+    (because === undefined || keptFromAnswering(leadership, silent, because))
   );
 }
 
 /** A leader has no quorum as soon as its voters fail, although it steps down only later. */
-function isStranded({ record, leader, at }: Reign, named: Named): boolean {
+function isStranded({ record, leader, at }: Leadership, named: Named): boolean {
   const voters = record.votersOf(leader, at);
   const isOut = (id: string, kind?: string): boolean =>
     ((kind === undefined || kind === "crash" || kind === "stop") && record.has(id, at, "crash", "stop")) ||
@@ -147,8 +147,8 @@ function isStranded({ record, leader, at }: Reign, named: Named): boolean {
   return 2 * new Set(others).size >= voters.length && isAt(named, at) && others.every((id) => out.includes(id));
 }
 
-function wasDeposed(reign: Reign, named: Named): boolean {
-  const { record, leader, endedAt, from } = reign;
+function wasDeposed(leadership: Leadership, named: Named): boolean {
+  const { record, leader, endedAt, from } = leadership;
   const [raiser = ""] = named.others ?? [];
   const seen = record.all("higher-term-seen").find((one) => one.who === leader && one.at === endedAt);
   const hasRaised = record
@@ -159,20 +159,20 @@ function wasDeposed(reign: Reign, named: Named): boolean {
   if (because === undefined) return true;
   const { at = -1 } = campaignAt(record, raiser, endedAt) ?? {};
   const isBack = named.kind !== "return" || record.isLinked(leader, raiser, endedAt);
-  return at >= from && isBack && heldUp({ ...reign, candidate: raiser, at }, because).length > 0;
+  return at >= from && isBack && heldUp({ ...leadership, candidate: raiser, at }, because).length > 0;
 }
 
-function hasEnded(reign: Reign, named: Named): boolean {
-  const { record, leader, endedAt, from, at } = reign;
+function hasEnded(leadership: Leadership, named: Named): boolean {
+  const { record, leader, endedAt, from, at } = leadership;
   switch (named.kind) {
     case "crash":
     case "stop":
       return isAt(named, endedAt) && record.of(leader, named.kind).some((fault) => fault.from === endedAt);
     case "lost-quorum":
-      return hasSteppedDown(reign, named);
+      return hasSteppedDown(leadership, named);
     case "higher-term":
     case "return":
-      return wasDeposed(reign, named);
+      return wasDeposed(leadership, named);
     case "removed":
       return [
         ...record.all("conf-switched").filter(({ conf }) => conf.voters.every((id) => id !== leader)),
@@ -183,12 +183,13 @@ function hasEnded(reign: Reign, named: Named): boolean {
   }
 }
 
-function leavesVacancy(reign: Reign, named: Named): boolean {
-  const { record, leader, at } = reign;
+function leavesVacancy(leadership: Leadership, named: Named): boolean {
+  const { record, leader, at } = leadership;
   if (named.kind === "pause")
     return record.of(leader, "pause").some((one) => isDuring(one, at) && isAt(named, one.from));
-  if (named.kind === "cut") return named.others?.length === 0 && isAt(named, at) && namesTheDeaf(reign, named);
-  return named.kind === "lost-quorum" && isStranded(reign, named);
+  if (named.kind === "cut")
+    return named.others?.length === 0 && isAt(named, at) && namesCutOffVoters(leadership, named);
+  return named.kind === "lost-quorum" && isStranded(leadership, named);
 }
 
 function unexplained({ from, to }: Period, explained: readonly Period[]): number {
@@ -202,18 +203,18 @@ function unexplained({ from, to }: Period, explained: readonly Period[]): number
 
 /** Whether each obstacle is real, and together they explain the candidate's whole silence. */
 export function areTrueObstacles(occasion: Occasion, obstacles: readonly Named[]): boolean {
-  const reign = reignAt(occasion);
-  if (reign === undefined) return false;
-  const { record, candidate, leader } = reign;
-  if (candidate === null) return obstacles.every((one) => hasEnded(reign, one) || leavesVacancy(reign, one));
-  const ends = obstacles.filter((one) => hasEnded(reign, one));
-  const held = obstacles.filter((one) => !ends.includes(one)).map((one) => heldUp(reign, one));
+  const leadership = leadershipAt(occasion);
+  if (leadership === undefined) return false;
+  const { record, candidate, leader } = leadership;
+  if (candidate === null) return obstacles.every((one) => hasEnded(leadership, one) || leavesVacancy(leadership, one));
+  const ends = obstacles.filter((one) => hasEnded(leadership, one));
+  const held = obstacles.filter((one) => !ends.includes(one)).map((one) => heldUp(leadership, one));
   if (held.some((periods) => periods.length === 0) || obstacles.slice(0, -1).some((one) => ends.includes(one)))
     return false;
   // The leader missed no heartbeats, and a member that returns had missed them while the others had a leader.
   if (candidate === leader || ends[0]?.kind === "return") return true;
   // A silence ends when the leader is removed, which may be before it steps down.
-  const silence = silenceOf(reign);
+  const silence = silenceOf(leadership);
   const to = ends[0]?.kind === "removed" ? silence.from : silence.to;
   // Between two heartbeats, the timer's jitter leaves a little time that no message stands for.
   return unexplained({ ...silence, to }, held.flat()) <= (UNEXPLAINED_MAX + 0.5) * record.heartbeat;
@@ -222,7 +223,7 @@ export function areTrueObstacles(occasion: Occasion, obstacles: readonly Named[]
 /** Whether, since the last win, a vote has come back after a whole election timeout, to a candidate that had moved on. */
 export function hasLateVotes(occasion: Occasion): boolean {
   const { record, at } = occasion;
-  const { term = 0 } = reignAt(occasion) ?? {};
+  const { term = 0 } = leadershipAt(occasion) ?? {};
   const changes = record.all("role-changed");
   return changes.some((own, i) => {
     if (own.role !== "candidate" || own.term <= term || own.at > at) return false;

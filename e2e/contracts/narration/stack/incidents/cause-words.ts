@@ -1,7 +1,7 @@
 /** Reads the words for an election's cause back into obstacles, which the oracle then judges. */
 import { MS, SECOND } from "../../../../../engine/index.ts";
 import { listed } from "../rule.ts";
-import { areTrueObstacles, campaignAt, hasLateVotes, type Named, type Occasion, reignAt } from "./cause-oracle.ts";
+import { areTrueObstacles, campaignAt, hasLateVotes, type Named, type Occasion, leadershipAt } from "./cause-oracle.ts";
 import type { FaultRecord } from "./fault-record.ts";
 
 export const IDS = String.raw`n\d(?:(?:,|,? and) n\d)*`;
@@ -66,7 +66,7 @@ function obstacleIn(clause: string, leader: string): Named {
 
 function isTrueOf(occasion: Occasion, text: string): boolean {
   if (text === "votes come back too late") return hasLateVotes(occasion);
-  const { leader = "" } = reignAt(occasion) ?? {};
+  const { leader = "" } = leadershipAt(occasion) ?? {};
   return areTrueObstacles(
     occasion,
     text.split(", then ").map((clause) => obstacleIn(clause, leader)),

@@ -8,7 +8,7 @@ import { Run } from "../../../../../engine/run/run.ts";
 import { ALL_SYSTEMS } from "../../../../../engine/run/systems.ts";
 import { causeAt, type ElectionCause } from "../../../../../engine/trace/election-cause.ts";
 import { pick } from "../faults.ts";
-import { areTrueObstacles, hasLateVotes, reignAt } from "./cause-oracle.ts";
+import { areTrueObstacles, hasLateVotes, leadershipAt } from "./cause-oracle.ts";
 import { FaultRecord } from "./fault-record.ts";
 
 interface Cast {
@@ -124,7 +124,7 @@ export class Scene {
       .some((one) => one.who === candidate && one.at === at && one.why.rule === rule);
     return (
       (candidate === null || hasBegun) &&
-      leader === (reignAt(occasion)?.leader ?? null) &&
+      leader === (leadershipAt(occasion)?.leader ?? null) &&
       (!cause.hasLateVotes || hasLateVotes(occasion)) &&
       (obstacles.length === 0 || areTrueObstacles(occasion, obstacles))
     );
