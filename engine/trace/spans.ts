@@ -11,6 +11,8 @@ export type SpanKind =
   | "candidate"
   /** A server that holds no elections accepts writes. */
   | "primary"
+  /** A server still acts as a primary, but another has taken over. Its `primary` span goes on beside this one. */
+  | "replaced"
   | "paused"
   /** The process has crashed or panicked. */
   | "down"

@@ -28,7 +28,7 @@ export interface Sentences {
   whyWon: WithTerm;
   whyLeads: WithTerm;
   whyNoLeader: None;
-  whyRefused: WithTwoProcesses;
+  whyRefused: WithTwoProcesses & WithTerm;
   whySteppedDown: WithProcess;
   whyEntryLost: Entry;
   whyUpdateLost: WithProcess;

@@ -64,7 +64,12 @@ function originOf(reader: ChartReader, chain: readonly number[]): (ExplanationSt
     ];
   if (reader.type(root) !== "command") return [stepAt(reader, root)];
   const noted = reader.notesAlong(chain).find(({ at }) => at === reader.at(root))?.event;
-  const request = chain.findLast((link) => (reader.messageOf(link)?.label ?? "") !== "");
+  const labelled = chain.filter((link) => (reader.messageOf(link)?.label ?? "") !== "");
+  // A server speaks first on a new connection, but that is not what the command asked for.
+  const request =
+    labelled.findLast(
+      (link) => reader.lane(link) === reader.lane(chain.at(-2) ?? root) && reader.type(link) === "sent",
+    ) ?? labelled.at(-1);
   return [stepAt(reader, noted ?? request ?? chain.at(-2) ?? root)];
 }
 

@@ -3,7 +3,7 @@ import type { Micros } from "../base/units.ts";
 import type { ChartBand } from "../chart/chart.ts";
 import { cell, firstRow } from "../chart/table.ts";
 import type { Note } from "../trace/view.ts";
-import { type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
+import { type AnswerPhrase, type ExplanationStep, type Reasons, stepAt } from "./answer.ts";
 import { campaignCause, causeSteps, lastQuorum, stepDownCause, vacancyCause } from "./causes.ts";
 import { longestObstacle, reconnectionStep, serversOf } from "./obstacles.ts";
 import { quorumAt } from "./quorum.ts";
@@ -82,15 +82,20 @@ export function whyWon(reader: ChartReader, { event, process, figures }: Note): 
   };
 }
 
+/** The title names the term, because the same server may vote for that candidate in the next one. */
+export function refusalTitle({ process, figures }: Note): AnswerPhrase {
+  return { kind: "whyRefused", who: process ?? "", other: String(figures["for"]), term: Number(figures["term"]) };
+}
+
 export function whyRefused(reader: ChartReader, note: Note): Reasons {
-  const { event, process, figures } = note;
+  const { event, figures } = note;
   const timeout = timeoutBefore(reader, event);
   const asked = reader.messageOf(reader.cause(event))?.sentAt ?? note.at;
   const causes = timeout?.causes ?? causeSteps(reader, campaignCause(reader, String(figures["for"]), asked));
   // The fault that cost the candidate an entry may also have cost it the heartbeats.
   const grounds = groundsOf(reader, note).filter((step) => causes.every((cause) => cause?.at !== step?.at));
   return {
-    title: { kind: "whyRefused", who: process ?? "", other: String(figures["for"]) },
+    title: refusalTitle(note),
     gist: { kind: "rule", note },
     steps: [...causes, ...grounds, timeout?.step, stepAt(reader, event)],
     ends: [[event, timeout?.since ?? note.at]],

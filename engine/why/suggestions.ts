@@ -1,6 +1,8 @@
 /** Suggests the "Why?" questions that apply to a run. */
 import type { Micros } from "../base/units.ts";
+import { spansAt } from "../trace/account.ts";
 import type { AnswerPhrase, Question } from "./answer.ts";
+import { refusalTitle } from "./elections.ts";
 import { entryLostBy, entryLostInViolation } from "./entries.ts";
 import { expiryTitle, grantAt, writeBefore } from "./locks.ts";
 import type { ChartReader } from "./reader.ts";
@@ -41,7 +43,9 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     bands.filter(({ kind }) => kind === "leader"),
     ({ from }) => from,
   );
-  const [belief, primary] = [reader.bandsAt(now, "holder").at(-1), reader.bandsAt(now, "primary").at(-1)];
+  const belief = reader.bandsAt(now, "holder").at(-1);
+  const replaced = spansAt(account, now, "replaced").map(({ process }) => reader.laneOf(process));
+  const primary = reader.bandsAt(now, "primary").findLast(({ lane }) => !replaced.includes(lane));
   const victim = late && writeBefore(reader, late);
   const forgotten = entryLostInViolation(reader);
   const lost = !forgotten && cut && entryLostBy(reader, cut.event);
@@ -85,13 +89,7 @@ export function suggestionsAt(reader: ChartReader, now: Micros, since: Micros = 
     primary &&
       primary.from > 0 &&
       of(primary.began, primary.from, { kind: "whyPrimary", who: reader.id(primary.lane) }),
-    refusal &&
-      !account.isEnsemble &&
-      of(refusal.event, refusal.at, {
-        kind: "whyRefused",
-        who: refusal.process ?? "",
-        other: String(refusal.figures["for"]),
-      }),
+    refusal && !account.isEnsemble && of(refusal.event, refusal.at, refusalTitle(refusal)),
     resigned && of(resigned.event, resigned.at, { kind: "whySteppedDown", who: resigned.process ?? "" }),
   ];
   return offers.filter((offer) => typeof offer === "object");

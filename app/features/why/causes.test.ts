@@ -1,6 +1,6 @@
 /** "Why?" names the cause that the first step of an election names. */
 import { beforeAll, expect, it } from "vitest";
-import { ChartReader, explain, type Question } from "../../../engine/api/explain.ts";
+import { ChartReader, explain, type Question, suggestionsAt } from "../../../engine/api/explain.ts";
 import { chartOf } from "../../../engine/chart/testing.ts";
 import { MS, present } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
@@ -123,4 +123,25 @@ it("a belief that a failover has made true is explained as a hold, and is not sa
   expect(hold?.from).toBeGreaterThan(run.view.lab!.believed.findLast(({ client }) => client === believer.id)!.from);
   expect(answersIn(run).ask({ about: "process", id: believer.id }).kind).toBe("whyHolds");
   expect(drawnSystemOf(run.view).headline(run.view, languageOf("en")).title).not.toContain("still holds");
+});
+
+it("asks why a server is the primary only while no other has replaced it", async () => {
+  const { spec, run, view } = await ScriptedRun.of(
+    "run program=redis-token-published; at 0.6; cut n1 n2 s1; at 9; crash n2; at 9.5",
+  );
+  const reader = new ChartReader(chartOf({ spec, commands: run.commands, until: view.at, around: view.at }));
+  expect(reader.bandsAt(view.at, "primary")).toHaveLength(1);
+  expect(suggestionsAt(reader, view.at).map(({ title }) => title.kind)).not.toContain("whyPrimary");
+});
+
+it("begins a command's chain with its request, and not with the server's greeting", async () => {
+  const { spec, run, view } = await ScriptedRun.of("run etcd services=off; at 3; type etcdctl put a 1; at 4");
+  const reader = new ChartReader(chartOf({ spec, commands: run.commands, until: view.at, around: view.at }));
+  const commit = present(
+    reader.chart.notes.findLast(({ what }) => what === "committed"),
+    "a commit",
+  );
+  const narrator = new Narrator(reader, languageOf("en"), 0);
+  const { steps } = present(explain(reader, { about: "event", event: commit.event }, view.at), "an answer");
+  expect(narrator.phrase(steps[0]!.phrase)).toMatch(/^etcdctl sends n\d “put/i);
 });

@@ -45,6 +45,7 @@ export const BAND_LOOKS: Readonly<Record<BandKind, BandLook>> = {
   down: { edge: "ink-2", line: "dotted", sign: "cross" },
   isolated: APART,
   partitioned: APART,
+  replaced: APART,
   cut: APART,
   delayed: APART,
   holder: { edge: "keeping", fill: "keeping-wash" },

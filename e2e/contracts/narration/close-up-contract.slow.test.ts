@@ -36,6 +36,10 @@ class HostTruth extends Truth {
     return [...this.#primaries];
   }
 
+  override isReplaced(id: string): boolean {
+    return id !== (this.lock.decidingServer ?? id);
+  }
+
   override get decidingLeader(): string | undefined {
     const running = this.selfStyledLeaders.filter((id) => !this.paused.has(id));
     const { decidingServer = running.at(-1) } = this.lock;

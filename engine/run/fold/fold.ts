@@ -16,6 +16,7 @@ import { COSTS_KEPT } from "../../trace/cost.ts";
 import type { PartChanges } from "../../trace/part.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
 import { SPANS_KEPT } from "../../trace/spans.ts";
+import { storedUpTo } from "../../trace/stored.ts";
 import {
   type Candidacy,
   type ClusterStatus,
@@ -128,8 +129,7 @@ export class Fold {
       this.#spans,
       parts.clients.concat(parts.spareClients ?? []),
       cluster,
-      () => this.#main?.[1].decidingServer?.(),
-      this.#main?.[1].fallsBack === true,
+      this.#main?.[1] ?? {},
     );
     this.#candidacies = new Candidacies(state.candidacies, state.conditions.timing);
     this.#logs = new Logs(state.logs);
@@ -217,6 +217,7 @@ export class Fold {
     // Nine in ten of the remaining events belong to members, so look there first.
     const member = process === null ? null : this.#members.draft(process);
     if (member !== null) {
+      if (event.type === "crashed") this.#keepStored(member);
       this.#conditions.addOfMember(traced, member, event);
       if (this.#members.addFrequent(traced, member, event)) return this.#costs.addFrequent(traced, member, event);
       this.#addMember(traced, member);
@@ -227,6 +228,12 @@ export class Fold {
     } else this.#addClient(traced, process);
     this.#statuses.add(traced);
     if (member !== null || process === null) this.#costs.add(traced);
+  }
+
+  /** A crash keeps all that is on disk, even if the member was paused before it could learn of it. */
+  #keepStored(member: MemberDraft): void {
+    const termAt = (index: number): number | undefined => this.#logs.cellAt(member.id, index)?.term;
+    member.durable = storedUpTo(member, this.#conditions.view.slow, this.#at, termAt);
   }
 
   #addClient(traced: TraceEvent, process: MemberDraft["id"]): void {

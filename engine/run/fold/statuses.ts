@@ -2,6 +2,7 @@
 import type { ProcessId } from "../../bus/command.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
 import { isDown } from "../../bus/sim-process.ts";
+import type { PartFold } from "../../systems/contract/fold.ts";
 import type { Span, SpanContent } from "../../trace/spans.ts";
 import { type Cluster, hasQuorum, isIsolated, isQuorum, leaderOf, linked, newestConf } from "../../trace/quorum.ts";
 import type { ClusterStatus, MemberView } from "../../trace/view.ts";
@@ -19,6 +20,8 @@ const CHANGES = new Set([...Object.keys(LIFE), "role-changed", "conf-switched", 
 
 type ClusterView = Cluster & { readonly members: readonly MemberView[] };
 
+type Primacy = Pick<PartFold<unknown>, "decidingServer" | "isReplaced">;
+
 export class Statuses {
   view: ClusterStatus;
   /** Set when a system has changed a server's role by its own means, as in a Redis failover. */
@@ -26,24 +29,17 @@ export class Statuses {
   readonly #spans: Spans;
   readonly #clients: readonly ProcessId[];
   readonly #cluster: () => ClusterView;
-  readonly #deciding: () => ProcessId | undefined;
-  readonly #fallsBack: boolean;
+  readonly #primacy: Primacy;
   #lastDeciding: ProcessId | undefined;
 
-  /**
-   * @param deciding the primary whose data counts, if several servers act as one
-   * @param fallsBack whether another primary leads while the deciding one does not run
-   */
   constructor(
     view: ClusterStatus,
     spans: Spans,
     clients: readonly ProcessId[],
     cluster: () => ClusterView,
-    deciding: () => ProcessId | undefined,
-    fallsBack: boolean,
+    primacy: Primacy,
   ) {
-    this.#fallsBack = fallsBack;
-    this.#deciding = deciding;
+    this.#primacy = primacy;
     this.view = view;
     this.#spans = spans;
     this.#clients = clients;
@@ -61,11 +57,12 @@ export class Statuses {
     const life = LIFE[event.type];
     if (process !== null && life !== undefined) this.#spans.set(process, "life", life, at, id);
     if (process !== null && event.type === "retired")
-      for (const slot of ["life", "role", "reach"]) this.#spans.set(process, slot, null, at, id);
+      for (const slot of ["life", "role", "reach", "rank"]) this.#spans.set(process, slot, null, at, id);
     if (event.type === "cut" || event.type === "mended")
       for (const { from, to } of event.links)
         this.#spans.set(from, to, event.type === "cut" ? { kind: "cut", other: to } : null, at, id);
-    else if (!this.isStale && !CHANGES.has(event.type) && this.#deciding() === this.#lastDeciding) return;
+    else if (!this.isStale && !CHANGES.has(event.type) && this.#primacy.decidingServer?.() === this.#lastDeciding)
+      return;
     this.isStale = false;
     this.#update(traced);
   }
@@ -79,19 +76,30 @@ export class Statuses {
     for (const member of members) this.#spans.set(member.id, "role", roleOf(member, elected), at, event);
     for (const id of [...servers, ...this.#clients]) {
       const isApart = servers.includes(id) && !isQuorum(conf, (voter) => linked(cuts, id, voter));
-      const kind = isIsolated(id, servers, cuts) ? "isolated" : isApart && "partitioned";
+      const kind = isCutOff(id, servers, cuts) ? "isolated" : isApart && "partitioned";
       this.#spans.set(id, "reach", kind ? { kind } : null, at, event);
     }
-    this.#lastDeciding = this.#deciding();
+    this.#lastDeciding = this.#primacy.decidingServer?.();
+    const replaced = servers.filter((id) => this.#spans.openIn(id, "primary") && this.#primacy.isReplaced?.(id));
+    for (const id of servers)
+      this.#spans.set(id, "rank", replaced.includes(id) ? { kind: "replaced" } : null, at, event);
     const primaries = members
-      .flatMap(({ id, liveness }) => (liveness === "running" && this.#spans.openIn(id, "primary")) || [])
+      .filter(({ id, liveness }) => liveness === "running" && !replaced.includes(id))
+      .flatMap(({ id }) => this.#spans.openIn(id, "primary") ?? [])
       .sort((a, b) => b.id - a.id);
-    const fallback = this.#fallsBack || this.#lastDeciding === undefined ? primaries[0] : undefined;
-    const primary = primaries.find(({ process }) => process === this.#lastDeciding) ?? fallback;
+    const primary = primaries.find(({ process }) => process === this.#lastDeciding) ?? primaries[0];
     const next = { leader: elected ?? primary?.process ?? null, hasQuorum: hasQuorum(cluster) };
     if (next.leader !== this.view.leader) this.view = { ...next, since: at };
     else if (next.hasQuorum !== this.view.hasQuorum) this.view = { ...this.view, ...next };
   }
+}
+
+/** Each of two servers loses its only peer in one cut. If one has also lost other processes, only that one is cut off. */
+function isCutOff(id: ProcessId, servers: readonly ProcessId[], cuts: Cluster["cuts"]): boolean {
+  if (!isIsolated(id, servers, cuts)) return false;
+  if (servers.length !== 2 || !servers.includes(id)) return true;
+  const cutsOf = (server: ProcessId): number => [...cuts].filter((key) => key.startsWith(`${server}>`)).length;
+  return servers.every((other) => cutsOf(id) >= cutsOf(other));
 }
 
 function roleOf({ id, role, term, liveness }: MemberView, leader: ProcessId | undefined): SpanContent | null {

@@ -1,5 +1,13 @@
 /** Turns a run's account into the bands of one process, of the file, or of the register's writes. */
-import { type Account, covers, type Hold, type Micros, nameIn, type ProcessId } from "../../../../engine/index.ts";
+import {
+  type Account,
+  covers,
+  type Hold,
+  type Micros,
+  nameIn,
+  type ProcessId,
+  type SpanKind,
+} from "../../../../engine/index.ts";
 import { BAND_LOOKS, type BandKind } from "../../../shared/draw/band-kinds.ts";
 import type { Fill, LaneBand } from "../../../shared/draw/lanes.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
@@ -28,10 +36,13 @@ export function leaseFill({ leases = [] }: Pick<Hold, "leases">): Fill {
   };
 }
 
-/** Boxes come last, so that they are drawn over the lines. A cut link belongs to neither of its ends. */
+/** A cut link belongs to neither of its ends, and a replaced primary has the band of a primary. */
+const hasBand = (kind: SpanKind): boolean => kind !== "cut" && kind !== "replaced";
+
+/** Boxes come last, so that they are drawn over the lines. */
 export function processBands(source: BandSource, id: ProcessId): LaneBand[] {
   const { account, end, messages } = source;
-  const spans = account.spans.filter(({ process, kind, from, to }) => process === id && kind !== "cut" && to !== from);
+  const spans = account.spans.filter(({ process, kind, from, to }) => process === id && hasBand(kind) && to !== from);
   const holds = account.holds.filter(({ client }) => client === id);
   const parts = spans.flatMap((span) => splitAtPauses(account, span));
   const states = parts.map((span): LaneBand => {

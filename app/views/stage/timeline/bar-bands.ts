@@ -12,6 +12,7 @@ const MESSAGES = defineMessages({
     leads: (id: string) => `${id} leads`,
     primary: (id: string) => `${id} is primary`,
     primaries: (ids: string) => `${ids} are primaries`,
+    replaced: (ids: string) => `${ids} replaced`,
     stale: (names: string) => `${names} stale`,
     noQuorum: (ids: string) => `${ids} without quorum`,
     paused: (ids: string) => `${ids} paused`,
@@ -24,6 +25,7 @@ const MESSAGES = defineMessages({
     leads: (id) => `${id} 领导`,
     primary: (id) => `${id} 是主节点`,
     primaries: (ids) => `${ids} 都是主节点`,
+    replaced: (ids) => `${ids} 已被取代`,
     stale: (names) => `${names} 已过期`,
     noQuorum: (ids) => `${ids} 没有多数派`,
     paused: (ids) => `${ids} 已停顿`,
@@ -94,15 +96,10 @@ function holderBands(account: Account, end: Micros, lang: Lang): Band[] {
 }
 
 function leaderBands(account: Account, end: Micros, lang: Lang): Band[] {
-  const { primary, primaries, comma } = MESSAGES[lang];
   const elected = claimsOf(account, "leader", end);
   const leaders = stretchesOf([...elected, ...claimsOf(account, "stale-leader", end)]);
-  const acting = stretchesOf(claimsOf(account, "primary", end)).map(({ from, to, real }): Band => {
-    const ids = real.join(comma);
-    return real.length > 1
-      ? { from, to, look: "rival", wordings: [primaries(ids), ids] }
-      : { from, to, look: "leads", wordings: [primary(ids), ids] };
-  });
+  const primaries = stretchesOf([...claimsOf(account, "primary", end), ...claimsOf(account, "replaced", end)]);
+  const acting = primaries.map((stretch) => primaryBand(stretch, lang));
   // A member that is cut off campaigns in vain while another leads.
   const campaigns = claimsOf(account, "candidate", end)
     .filter(({ from }) => elected.every((one) => !covers(one, from)))
@@ -110,8 +107,18 @@ function leaderBands(account: Account, end: Micros, lang: Lang): Band[] {
   return [...campaigns, ...leaders.map((stretch) => bandOf(stretch, "leads", lang)), ...acting];
 }
 
+/** Every server that acts as a primary is `real`, and the replaced ones are `stale` too. */
+function primaryBand({ from, to, real, stale }: Stretch, lang: Lang): Band {
+  const { primary, primaries, replaced, comma } = MESSAGES[lang];
+  const ids = real.join(comma);
+  if (stale.length === real.length) return { from, to, look: "stale", wordings: [replaced(ids), ids] };
+  return real.length > 1
+    ? { from, to, look: "rival", wordings: [primaries(ids), ids] }
+    : { from, to, look: "leads", wordings: [primary(ids), ids] };
+}
+
 function claimsOf(account: Account, kind: SpanKind, end: Micros): Claim[] {
-  const isStale = kind === "stale-holder" || kind === "stale-leader";
+  const isStale = kind === "stale-holder" || kind === "stale-leader" || kind === "replaced";
   return account.spans
     .flatMap((span) => (span.kind === kind ? splitAtPauses(account, span) : []))
     .map(({ from, to, process, isPaused = false }) => ({

@@ -23,6 +23,9 @@ const areLeaderless = (truth: Truth, paused: string[], running: string[]): boole
     staleLeaders(truth).filter((id) => truth.paused.has(id)),
   );
 
+const arePrimaries = (truth: Truth, ids: string): boolean => isSameSet(listed(ids), truth.selfStyledLeaders);
+const areAllReplaced = (truth: Truth): boolean => truth.selfStyledLeaders.every((id) => truth.isReplaced(id));
+
 const staleHolders = ({ truth, queue }: Known): string[] =>
   [...truth.believers].filter((who) => who !== queue[0]?.owner);
 
@@ -38,7 +41,8 @@ const LEADER_BANDS: readonly Rule[] = [
   ],
   [/(.+) paused/, ({ truth }, paused) => areLeaderless(truth, listed(paused), [])],
   [/(.+) without quorum/, ({ truth }, alone) => areLeaderless(truth, [], listed(alone))],
-  [/(.+) (?:is primary|are primaries)/, ({ truth }, ids) => isSameSet(listed(ids), truth.selfStyledLeaders)],
+  [/(.+) (?:is primary|are primaries)/, ({ truth }, ids) => arePrimaries(truth, ids) && !areAllReplaced(truth)],
+  [/(.+) replaced/, ({ truth }, ids) => arePrimaries(truth, ids) && areAllReplaced(truth)],
   [/nobody/, ({ truth }) => truth.selfStyledLeaders.length === 0],
 ];
 

@@ -411,6 +411,11 @@ export class Truth extends RaftRecord {
     return this.leader?.id;
   }
 
+  /** Whether a server acts as a primary, although another has been promoted since. */
+  isReplaced(_id: string): boolean {
+    return false;
+  }
+
   /** `applied` is undefined until a member has applied the entry. */
   meaningOf(entry: LogEntry): {
     request: InternalRaftRequest;

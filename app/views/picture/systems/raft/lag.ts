@@ -1,5 +1,5 @@
 /** Adds to a log that is behind what it has not received, not stored and not applied. */
-import { isDown, linkFaultOf, type MemberView } from "../../../../../engine/index.ts";
+import { isDown, linkFaultOf, type MemberView, storedUpTo } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -15,7 +15,7 @@ export function withLag(log: LogContent, view: Mirror, lang: Lang): LogContent {
   if (member === undefined || !isBehind(view, member, leader)) return log;
   const messages = FAULT_WORDS[lang];
   const { applied, lastIndex } = member;
-  const durable = storedUpTo(view, member);
+  const durable = storedUpTo(member, view.slow, view.at, (index) => cellAt(view.logs.get(log.id), index)?.term);
   const stageOf = (index: number): NonNullable<CellContent["stage"]> =>
     index > durable ? "received" : index > applied ? "stored" : "applied";
   const cells = log.cells.map((cell): CellContent => {
@@ -29,14 +29,6 @@ export function withLag(log: LogContent, view: Mirror, lang: Lang): LogContent {
   const count = leader === undefined ? 0 : leader.lastIndex - sharedUpTo(view, member, leader);
   if (leader === undefined || count <= 0) return { ...log, cells };
   return { ...log, cells, missing: { count, upTo: leader.lastIndex } };
-}
-
-/** A disk goes on while its member is paused, so it may have more than the member has reported. */
-function storedUpTo({ slow, logs, at: now }: Mirror, { id, liveness, durable }: MemberView): number {
-  if (liveness !== "paused") return durable;
-  const { stores = [] } = slow.syncs.find((sync) => sync.id === id) ?? {};
-  const done = stores.filter(({ at, index, term }) => at <= now && cellAt(logs.get(id), index)?.term === term);
-  return Math.max(durable, ...done.map(({ index }) => index));
 }
 
 function isBehind(view: Mirror, { id, liveness, durable }: MemberView, leader: MemberView | undefined): boolean {

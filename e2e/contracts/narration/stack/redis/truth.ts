@@ -134,8 +134,7 @@ export class RedisTruth extends Truth {
     return !this.server(promoted)?.isPrimary && this.server(named)?.isPrimary ? named : promoted;
   }
 
-  /** Whether a server acts as a primary, although another has been promoted since. */
-  isReplaced(id: string): boolean {
+  override isReplaced(id: string): boolean {
     return this.server(id)?.isPrimary === true && this.deciding !== id;
   }
 
