@@ -23,10 +23,12 @@ export interface Incident extends Interval {
   readonly applied: number;
   /** Whether a write that a stall held up has succeeded. Without one, the absence of failures says nothing. */
   readonly hasDelayedWrite: boolean;
+  /** How long the slowest successful write took. 0 if there was none. */
+  readonly slowestWrite: Micros;
   readonly leaderChanges: readonly LeaderChange[];
   /** That of the last leader's campaign. */
   readonly cause: ElectionCause | undefined;
-  /** Null if nobody had the lock when the last stall began, or if its holder gave it up during that stall. */
+  /** Null unless the last stall's holder has lost the lock, or one client has had it through all the stalls. */
   readonly lock: LockOutcome | null;
   /** A live run has dropped some of its items, so the counts are lower bounds. */
   readonly isPartial: boolean;
@@ -59,6 +61,7 @@ export function incidentAt(account: Account, at: Micros): Incident | null {
     (write) => span.from <= write.at && write.at <= at && write.member !== null && !write.isRefused,
   );
   const failed = ended.filter(({ fate, askedAt }) => fate !== "succeeded" && askedAt <= (span.to ?? at));
+  const succeeded = ended.filter(({ fate, askedAt }) => fate === "succeeded" && isWithin(askedAt));
   const leaderChanges = cost.leaderChanges.filter((change) => isWithin(change.at));
   const winner = leaderChanges.at(-1);
   return {
@@ -70,9 +73,10 @@ export function incidentAt(account: Account, at: Micros): Incident | null {
     hasDelayedWrite: ended.some((write) =>
       stalls.some(({ from, to }) => write.askedAt < (to ?? at) && from < write.at),
     ),
+    slowestWrite: succeeded.reduce((most, write) => Math.max(most, write.at - write.askedAt), 0),
     leaderChanges,
     cause: winner && causeAt(cost.causes, winner.at, winner.process),
-    lock: lockOutcome(account, stalls, at),
+    lock: lockOutcome(account, stalls, span.to ?? at, at),
     isPartial: Math.max(failed.length, stalls.length, leaderChanges.length) >= COSTS_KEPT - 1,
   };
 }
@@ -86,24 +90,25 @@ function lastSeries(intervals: readonly Interval[], at: Micros): Interval | null
   return reached < 0 ? null : { from, to: reached > at ? null : reached };
 }
 
+/** @param endsAt the end of the incident so far */
 function lockOutcome(
   { subject, holds, spans, isHolderUnknown }: Account,
   stalls: readonly Stall[],
+  endsAt: Micros,
   at: Micros,
 ): LockOutcome | null {
-  const stall = stalls.at(-1);
-  if (subject !== "lock" || isHolderUnknown || stall === undefined) return null;
-  const hold = holds.findLast((one) => !one.isLease && covers(one, stall.from));
+  const [first, last] = [stalls[0], stalls.at(-1)];
+  if (subject !== "lock" || isHolderUnknown || first === undefined || last === undefined) return null;
+  const hold = holds.findLast((one) => !one.isLease && covers(one, last.from));
   if (hold?.client == null) return null;
   const { client, to, ending } = hold;
+  const isUsed = (...times: Micros[]): boolean =>
+    spans.some((span) => span.kind === "holder" && span.process === client && times.every((one) => covers(span, one)));
   // The last instant of the stall, because the commit that ends it may be that of an unlock.
-  const end = Math.min(at, (stall.to ?? Infinity) - 1);
-  if (
-    spans.some(
-      (span) => span.kind === "holder" && span.process === client && covers(span, stall.from) && covers(span, end),
-    )
-  )
-    return { is: "kept", client };
-  if (to !== null && to <= at && ending !== "released") return { is: "lost", client, at: to };
-  return covers(hold, end) ? { is: "assigned", client } : null;
+  const end = Math.min(at, (last.to ?? Infinity) - 1);
+  const hasOutlasted = isUsed(last.from, end);
+  // A holder that has outlasted the stall may yet lose the lock, if it still uses it while a fault remains.
+  const isLost = to !== null && ending !== "released" && (hasOutlasted ? to <= endsAt && isUsed(to - 1) : to <= at);
+  if (isLost) return { is: "lost", client, at: to };
+  return covers(hold, first.from) && covers(hold, end) ? { is: hasOutlasted ? "kept" : "assigned", client } : null;
 }

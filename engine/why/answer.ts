@@ -38,7 +38,7 @@ export interface Sentences {
   whyWaits: WithProcess;
   whyLockExpired: WithProcess;
   whyWaiterExpired: WithProcess;
-  whyLeaseExpired: None;
+  whyLeaseExpired: { readonly owner: string | null };
   whyPrimary: WithProcess;
   whyViolation: None;
 

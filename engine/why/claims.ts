@@ -64,8 +64,7 @@ function sameStateTest(reader: ChartReader, { kind, lane, from }: ChartBand, at:
 }
 
 function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count | null {
-  const lane =
-    "who" in title ? reader.laneOf(title.who) : reader.chart.lanes.findIndex(({ kind }) => kind === "leases");
+  const lane = "who" in title ? reader.laneOf(title.who) : -1;
   switch (title.kind) {
     case "whyLeads":
     case "whyWon":
@@ -75,9 +74,13 @@ function countOf(reader: ChartReader, title: AnswerPhrase, event: number): Count
         ).length;
     case "whyLockExpired":
     case "whyWaiterExpired":
-    case "whyLeaseExpired":
       return ({ chart }, until) =>
         chart.grants.filter((grant) => grant.ending === "expired" && grant.lane === lane && grant.to <= until).length;
+    case "whyLeaseExpired":
+      return ({ chart }, until) =>
+        chart.grants.filter(
+          ({ isLease, client, ending, to }) => isLease && client === title.owner && ending === "expired" && to <= until,
+        ).length;
     case "whyUpdateLost":
       return ({ chart }, until) =>
         chart.account.writes.filter((write) => write.fate === "stale" && write.at <= until).length;

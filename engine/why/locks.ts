@@ -108,7 +108,7 @@ function wasUnused({ chart }: ChartReader, grant: Grant): boolean {
 }
 
 export function expiryTitle(reader: ChartReader, grant: Grant): AnswerPhrase {
-  if (reader.chart.lanes[grant.lane]?.kind === "leases") return { kind: "whyLeaseExpired" };
+  if (reader.chart.lanes[grant.lane]?.kind === "leases") return { kind: "whyLeaseExpired", owner: grant.client };
   return { kind: wasUnused(reader, grant) ? "whyWaiterExpired" : "whyLockExpired", who: reader.id(grant.lane) };
 }
 
@@ -129,11 +129,15 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   if (reader.chart.lanes[lane]?.kind !== "leases") return { ...both, steps: [renewal, ...endOf(reader, grant)] };
   const asked = request || requestBefore(reader, began);
   const noted = reader.notesIn(from, from).findLast(({ figures }) => Object.values(figures).includes(grant.identity));
+  // A new leader restarts all leases at once, so several may expire in one instant.
+  const expiry = reader
+    .notesIn(to, to)
+    .find(({ what, figures }) => what === "lease-expired" && figures["lease"] === grant.identity);
   const steps = [
     stepAt(reader, asked),
     noted === undefined ? renewal : stepAt(reader, noted.event),
     longestObstacle(reader, reader.lane(asked), [reader.lane(end)], { from, to }),
-    stepAt(reader, reader.notesIn(to, to).find(({ what }) => what === "lease-expired")?.event ?? end),
+    stepAt(reader, expiry?.event ?? end),
   ];
   return { ...both, steps };
 }

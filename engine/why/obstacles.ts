@@ -118,7 +118,9 @@ function slownessStep(
   const note = reader.notesIn(0, to).findLast(({ what, at, process, figures }) => {
     if (what === "disk-waits") return at + Number(figures["ms"]) * 1_000 > from && isOurs(process);
     if (what === "clock") return at >= from && isOurs(process);
-    return (what === "link-slow" || what === "link-changed") && isOurs(figures["from"]) && isOurs(figures["to"]);
+    return (
+      ["link-slow", "link-lossy", "link-changed"].includes(what) && isOurs(figures["from"]) && isOurs(figures["to"])
+    );
   });
   return note === undefined || note.what === "link-changed" ? undefined : stepAt(reader, note.event);
 }

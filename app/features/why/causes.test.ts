@@ -145,3 +145,23 @@ it("begins a command's chain with its request, and not with the server's greetin
   const { steps } = present(explain(reader, { about: "event", event: commit.event }, view.at), "an answer");
   expect(narrator.phrase(steps[0]!.phrase)).toMatch(/^etcdctl sends n\d “put/i);
 });
+
+it("keeps two leases apart that expire in one instant", async () => {
+  const readerAfter = async (faults: string) => {
+    const { spec, run, view } = await ScriptedRun.of(`run etcd; at 4.6; ${faults}; at 19.5`);
+    return new ChartReader(chartOf({ spec, commands: run.commands, until: view.at, around: view.at }));
+  };
+  const [reader, healthy] = await Promise.all([readerAfter("crash api-2 n2"), readerAfter("crash n2")]);
+  const narrator = new Narrator(reader, languageOf("en"), 0);
+  const expired = reader.chart.grants.filter(({ ending }) => ending === "expired");
+  expect(new Set(expired.map(({ to }) => to)).size).toBe(1);
+  const answers = expired.map(({ identity, to }) => {
+    const { steps, claim } = present(explain(reader, { about: "expiry", name: identity! }, to), "an answer");
+    const text = steps.map(({ phrase }) => narrator.phrase(phrase)).join(" ");
+    return [[...new Set(text.match(/api-\d/g))], claim?.holdsIn(healthy)];
+  });
+  expect(answers).toEqual([
+    [["api-2"], false],
+    [["api-3"], true],
+  ]);
+});

@@ -106,7 +106,7 @@ describe("an answer", () => {
     expect(await ask(run, { about: "leader" })).toMatchInlineSnapshot(`
       [
         "Why is there no leader?",
-        "A server sends its vote only after writing it to disk, and some disks are slow.",
+        "A server that waits for its disk can send no vote, and some disks are slow.",
         "The leader, n5, crashes.",
         "n2 starts a disk write that is still unfinished 1.8 s later.",
         "n1 starts a disk write that is still unfinished 1.7 s later.",

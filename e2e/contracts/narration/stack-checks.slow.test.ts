@@ -153,6 +153,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "The loss of any voter stops all writes",
       "n2 now leads",
       "none has failed so far",
+      "Writes took as long as 9 s",
       "t2’s “put a=1” had no effect",
       "It is in the log, but made no revision",
       "etcdserver: requested lease not found",

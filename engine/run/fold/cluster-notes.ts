@@ -8,6 +8,7 @@ export const CLUSTER_NOTES = {
   "cut-off": "harm",
   "disk-slow": "harm",
   "link-slow": "harm",
+  "link-lossy": "harm",
   "request-delayed": "harm",
   "reply-lost": "harm",
 

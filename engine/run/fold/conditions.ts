@@ -136,8 +136,10 @@ export class Conditions {
   #onLinkChange(traced: TraceEvent, { from, to }: LinkEnds, quality: LinkQuality): void {
     const isOther = (link: LinkEnds): boolean => link.from !== from || link.to !== to;
     this.#setLinks([...this.view.links.own.filter(isOther), { from, to, quality }]);
-    const what = this.view.slow.links.every(isOther) ? "link-changed" : "link-slow";
-    this.#notes.add(traced, what, { from, to, ms: inMs(quality.latencyMax) });
+    const isSlow = !this.view.slow.links.every(isOther);
+    if (!isSlow && quality.lossPerMillion > usualQuality(this.view, { from, to }).lossPerMillion)
+      return this.#notes.add(traced, "link-lossy", { from, to, percent: quality.lossPerMillion / 10_000 });
+    this.#notes.add(traced, isSlow ? "link-slow" : "link-changed", { from, to, ms: inMs(quality.latencyMax) });
   }
 
   #setLinks(own: LinksView["own"]): void {

@@ -1,4 +1,5 @@
 /** Words the servers' faults, and what an incident has cost. */
+import { type Micros, MS } from "../../base/units.ts";
 import type { LinkEnds, ProcessId } from "../../bus/command.ts";
 import type { ServerFault } from "../../trace/faults.ts";
 import type { Incident, LockOutcome } from "../../trace/incident.ts";
@@ -61,6 +62,15 @@ function stallWords({ stalls, stalledFor }: Incident): Localized | false {
   return [`Writes ${stalled} ${times(stalls.length)}, for ${en} in all`, `写入停滞 ${stalls.length} 次，共 ${zh}`];
 }
 
+/** Several times as long as a write takes in a healthy cluster. */
+const SLOW_WRITE: Micros = 300 * MS;
+
+/** A stall explains slow writes by itself. */
+function delayWords({ stalls, slowestWrite }: Incident): Localized | false {
+  const [en, zh] = roughTime(slowestWrite);
+  return stalls.length === 0 && slowestWrite > SLOW_WRITE && [`Writes took as long as ${en}`, `写入耗时可达 ${zh}`];
+}
+
 function failureWords({ stalls, failed, applied, hasDelayedWrite }: Incident): Localized | false {
   if (failed === 0) return hasDelayedWrite && ["none has failed so far", "目前没有写入失败"];
   const subject = stalls.length > 0 ? `${failed}` : `${failed} ${failed === 1 ? "write" : "writes"}`;
@@ -89,6 +99,7 @@ export function costLine(incident: Incident, nameOf: (client: ProcessId) => stri
   const tense = stalls.at(-1)?.to === null ? PRESENT : PAST;
   const parts = [
     stallWords(incident),
+    delayWords(incident),
     failureWords(incident),
     leaderWords(incident),
     lock !== null && lockWords(lock.is, nameOf(lock.client), tense),

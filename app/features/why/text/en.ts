@@ -36,7 +36,7 @@ const says: PhraseStrings = {
   notElectedYet: () => "A majority has not elected one yet.",
   noTimerYet: () => "No server asks for votes until its election timer fires.",
   noMajorityYet: () => "No candidate has received a majority of the votes yet.",
-  votesWaitForDisk: () => "A server sends its vote only after writing it to disk, and some disks are slow.",
+  votesWaitForDisk: () => "A server that waits for its disk can send no vote, and some disks are slow.",
   noMajorityLeft: ({ count, of }) =>
     count === 0
       ? "No server is running."
@@ -49,7 +49,7 @@ const says: PhraseStrings = {
   staleRead: ({ who, other }) => `${who} read the counter before ${other} wrote it, and wrote it afterwards.`,
   staleToken: ({ who }) => `${who} did not have the lock, and the storage had seen a newer token.`,
   afterExpiry: ({ who }) => `${who}’s lock expired, so it was free for the next waiter.`,
-  afterLoss: ({ who }) => `The server that it asked had no record of ${who}’s lock, so it granted the lock again.`,
+  afterLoss: ({ who }) => `No server that granted it the lock had a record of ${who}’s lock.`,
   afterOther: ({ who }) => `The lock was no longer ${who}’s, so it was free for the next waiter.`,
   tookOver: ({ who }) => `It took over when ${who} could not be reached.`,
   wasFree: () => "It asked, and nobody else had the lock.",

@@ -28,7 +28,7 @@ export const ZH: typeof EN = {
     notElectedYet: () => "多数派还没有选出领导者。",
     noTimerYet: () => "选举计时器到时之前，谁也不会拉票。",
     noMajorityYet: () => "还没有候选者收到多数派的选票。",
-    votesWaitForDisk: () => "选票落盘之后才会发出，而有的磁盘很慢。",
+    votesWaitForDisk: () => "服务器等待磁盘时发不出选票，而有的磁盘很慢。",
     noMajorityLeft: ({ count, of }) =>
       count === 0 ? "没有一台服务器在运行。" : `${of} 台服务器里最多只有 ${count} 台能协作，不够多数派。`,
     neverCommitted: () => "它从未提交，新领导者的日志里也没有它。",
@@ -37,7 +37,7 @@ export const ZH: typeof EN = {
     staleRead: ({ who, other }) => `${who} 在 ${other} 写入之前读了计数器，又在那之后写了回去。`,
     staleToken: ({ who }) => `锁并不归 ${who}，存储端也见过更大的 token。`,
     afterExpiry: ({ who }) => `${who} 的锁过期了，于是轮到下一个。`,
-    afterLoss: ({ who }) => `它请求的服务器没有 ${who} 持锁的记录，于是再次授予了这把锁。`,
+    afterLoss: ({ who }) => `把锁授予它的服务器没有 ${who} 持锁的记录。`,
     afterOther: ({ who }) => `锁不再归 ${who}，于是轮到下一个。`,
     tookOver: ({ who }) => `${who} 联系不上了，由它接替。`,
     wasFree: () => "它申请了，而锁不在别人手里。",

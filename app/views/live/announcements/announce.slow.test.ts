@@ -140,7 +140,7 @@ describe("while the run is paused", () => {
 
 it.each([
   ["“x=1” is on 3 of 5.", true],
-  ["5 个成员中 4 个在运行", true],
+  ["5 个成员中 4 个存活", true],
   ["api-3’s lease expires in 9 s.", true],
   ["api-3 sends x=1 to n2.", false],
 ])("“%s” has a number: %s", (sentence, expected) => {
@@ -173,4 +173,20 @@ it.each([
     isInDebugger: false,
   });
   expect(isSuperseded(text, withDetail("No client waits for it."), withDetail(later))).toBe(expected);
+});
+
+it("withdraws an announcement once the run has events that are not announced", async () => {
+  const scripted = await ScriptedRun.of("run; at 1; pause A; at 10");
+  const state = { ...emptyRunState("announce"), playing: true };
+  const moment = () => ({
+    state,
+    view: scripted.view,
+    headline: { title: "", detail: "" },
+    clientStep: null,
+    isInDebugger: false,
+  });
+  const then = moment();
+  expect(isSuperseded("A and B both think they have the lock.", then, moment())).toBe(false);
+  await scripted.do("at 18");
+  expect(isSuperseded("A and B both think they have the lock.", then, moment())).toBe(true);
 });

@@ -72,8 +72,9 @@ export function isUndone(announcedIn: RunState, { spec, view, frozen }: RunState
   return spec !== announcedIn.spec || isBefore(frozen ?? view, announcedIn.view);
 }
 
-/** Whether an announcement has a sentence from the headline of its time that the headline no longer has. */
+/** Whether later events have followed an announcement, or the headline has dropped a sentence that it repeats. */
 export function isSuperseded(text: string, then: Moment, now: Moment): boolean {
+  if (scenesBetween(then.view, now.view).some(({ at }) => !isAttended(now, at))) return true;
   const [said, current] = [sentencesOf(text), headlineSentences(now)];
   return headlineSentences(then).some((sentence) => said.includes(sentence) && !current.includes(sentence));
 }

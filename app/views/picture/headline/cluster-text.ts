@@ -38,7 +38,7 @@ const MESSAGES = defineMessages({
     campaigns: (count) => `${count} 个候选者正在请求投票`,
     waiting: "没有领导者，计时器在倒数",
     starting: "正在启动",
-    up: (up, members) => `${members} 个成员中 ${up} 个在运行`,
+    up: (up, members) => `${members} 个成员中 ${up} 个存活`,
     committed: (index) => `已提交到索引 ${index}`,
     nothingCommitted: "尚无已提交的条目",
     rivals: (leader, rival) => `分区：${leader} 是领导者，${rival} 还以为自己是`,

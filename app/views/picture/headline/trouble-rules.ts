@@ -57,12 +57,12 @@ export function aftermath({ view, language }: Facts): Headline | null {
   return { title: outcomeText(view, incident, language) || MESSAGES[language.lang].recovered, detail };
 }
 
-/** For a few seconds after a recovery or a lost lock, the incident says more than the faults that remain. */
+/** For a few seconds after a recovery, the last repair or a lost lock, the incident says more than the faults that remain. */
 export function freshAftermath(facts: Facts): Headline | null {
   const { view, chain } = facts;
   const incident = chain === null ? incidentOf(view) : null;
   const at = incident && (recoveredAt(incident) ?? incident.to);
-  const isFresh = at !== null && view.at - Math.max(at, incident?.lock?.at ?? 0) < INCIDENT_PAUSE;
+  const isFresh = at !== null && view.at - Math.max(at, incident?.to ?? 0, incident?.lock?.at ?? 0) < INCIDENT_PAUSE;
   return isFresh ? aftermath(facts) : null;
 }
 

@@ -55,6 +55,14 @@ it.each([
     `${WRITING}; slow-disk n1 3; at 8; crash n3; at 12`,
     /^n3 is down\. n1 waits for its disk\. The cluster has no leader\./,
   ],
+  [
+    "run; at 2; split n1; at 12; heal; at 15",
+    /^n1 was cut off\. n3 now leads\. \| Writes stalled for .* · A held the lock throughout$/,
+  ],
+  [
+    `${WRITING}; slow-network 400; at 9; slow-network 5; at 11`,
+    /^Messages between members took up to 400 ms\. \| Writes took as long as 1\.\d s$/,
+  ],
   ["run raft; at 1; crash n5; at 2", /· n5 crashed · no write could commit for \d+ ms$/],
   [
     "run etcd services=off members=5; at 6; crash n5; at 7; split n1 n2; at 13; heal; at 17",

@@ -11,5 +11,7 @@ export function requestProgress(
 ): string | null {
   const scenes = !playing || speed === "auto" || Number(speed) < 0.1 ? requestScenes(view.scenes) : [];
   const last = scenes.at(-1);
-  return last === undefined || isOver(scenes) ? null : noteText(last, accountFor(view), language).title;
+  // The words are in the present tense, so a request that is stuck must not keep them.
+  const isCurrent = last !== undefined && view.at - last.at < view.timing.tick * view.timing.electionTicks;
+  return isCurrent && !isOver(scenes) ? noteText(last, accountFor(view), language).title : null;
 }

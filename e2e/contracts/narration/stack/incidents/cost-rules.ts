@@ -69,6 +69,14 @@ function noneHasFailed({ truth }: Facts): boolean {
   return failedIn(truth, narrow).length === 0 && truth.costs.writes.some(wasHeldUp);
 }
 
+function tookAsLongAs({ truth }: Facts, time: string): boolean {
+  const [, { from, to }] = truth.costs.incidents(truth.at);
+  const takes = truth.costs.writes.flatMap(({ askedAt, endedAt, error }) =>
+    error === undefined && endedAt <= truth.at && from <= askedAt && askedAt <= to ? endedAt - askedAt : [],
+  );
+  return takes.some((one) => Math.abs(one - timeIn(time)) <= ROUNDING);
+}
+
 function leaderChangesIn({ faults: { wins } }: Truth, { from, to }: TrueIncident): number {
   return wins.filter(({ at, who }, i) => i > 0 && who !== wins[i - 1]?.who && from <= at && at <= to).length;
 }
@@ -91,7 +99,8 @@ const keptLock = (isBelieved: boolean) => (facts: Facts, who: string) =>
   heldAtStall(facts, who, (key, { to }) => {
     const end = Math.min(facts.truth.at, to - 1);
     const believes = facts.truth.costs.beliefs.some((one) => one.who === who && isDuring(one, end));
-    return isFirstAt(facts, key, end) && believes === isBelieved;
+    const [{ stalls }] = facts.truth.costs.incidents(facts.truth.at);
+    return [...stalls.map(({ from }) => from), end].every((at) => isFirstAt(facts, key, at)) && believes === isBelieved;
   });
 
 /** The hold has ended, and not by the holder's own unlock. */
@@ -121,6 +130,7 @@ export const LAST_STALL: Rule = [
 export const COST_RULES: readonly Rule[] = [
   [new RegExp(`Writes (have )?stalled (?:(twice|\\d+ times), )?for (${TIME})(?: in all)?`), hasStalled],
   [/(\d+) (?:writes? )?failed(?:(, but took effect)|, of which (\d+) took effect anyway)?/, haveFailed],
+  [new RegExp(`Writes took as long as (${TIME})`), tookAsLongAs],
   [/none has failed so far/, noneHasFailed],
   [
     /[Tt]he leader changed (once|twice|\d+ times)/,
