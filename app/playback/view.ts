@@ -51,6 +51,9 @@ export function topicOf(
     return { kind: account.subject === "lead" ? "elected" : "holder", process: holder };
   if (account.holds.some(({ ending, to }) => ending === "expired" && (to ?? at) <= at)) return { kind: "expiry" };
   if (account.subject !== "register" && account.subject !== "store") return null;
-  if (account.events.some((event) => event.what === "truncated" && event.at <= at)) return { kind: "lost-write" };
+  // A write that an earlier leader overwrote is no longer what the page is about.
+  const since = leader?.from ?? at;
+  if (account.events.some((event) => event.what === "truncated" && since <= event.at && event.at <= at))
+    return { kind: "lost-write" };
   return leader === undefined ? null : { kind: "leader", process: leader.process };
 }

@@ -1,6 +1,5 @@
 /** The part of a replay that explains single messages and votes. It is too large to ship, so only challenges have it. */
 import type { Micros } from "../base/units.ts";
-import type { ProcessId } from "../bus/command.ts";
 import type { Candidacy, Flight, Note, ViolationView } from "../trace/view.ts";
 import type { Track } from "./track.ts";
 
@@ -16,7 +15,5 @@ export interface ProtocolReplay {
   readonly notes: readonly Note[];
   /** The times inside a candidacy are the simulation's. */
   readonly candidacies: Track<readonly Candidacy[]>;
-  /** The members that are waiting for an fsync. */
-  readonly syncing: Track<readonly ProcessId[]>;
   readonly violation: ViolationView | null;
 }

@@ -6,12 +6,17 @@ import { COSTS_KEPT, type LeaderChange, type Stall } from "./cost.ts";
 import { causeAt, type ElectionCause } from "./election-cause.ts";
 import { covers, type Interval, type SpanKind } from "./spans.ts";
 
+const HOLDER_FAULTS = ["down", "paused", "isolated"] as const;
+export type HolderFault = (typeof HOLDER_FAULTS)[number];
+
 export interface LockOutcome {
   /** `assigned`: the servers kept it for a client that no longer used it. */
   readonly is: "kept" | "assigned" | "lost";
   readonly client: ProcessId;
   /** When it was lost. A new leader restarts the leases, so that may be long after the stall. */
   readonly at?: Micros;
+  /** The client's own fault when it lost the lock. */
+  readonly fault?: HolderFault;
 }
 
 export interface Incident extends Interval {
@@ -102,13 +107,17 @@ function lockOutcome(
   const hold = holds.findLast((one) => !one.isLease && covers(one, last.from));
   if (hold?.client == null) return null;
   const { client, to, ending } = hold;
-  const isUsed = (...times: Micros[]): boolean =>
-    spans.some((span) => span.kind === "holder" && span.process === client && times.every((one) => covers(span, one)));
+  const was = (kind: SpanKind, ...times: Micros[]): boolean =>
+    spans.some((span) => span.kind === kind && span.process === client && times.every((one) => covers(span, one)));
   // The last instant of the stall, because the commit that ends it may be that of an unlock.
   const end = Math.min(at, (last.to ?? Infinity) - 1);
-  const hasOutlasted = isUsed(last.from, end);
+  const hasOutlasted = was("holder", last.from, end);
   // A holder that has outlasted the stall may yet lose the lock, if it still uses it while a fault remains.
-  const isLost = to !== null && ending !== "released" && (hasOutlasted ? to <= endsAt && isUsed(to - 1) : to <= at);
-  if (isLost) return { is: "lost", client, at: to };
+  const isLost =
+    to !== null && ending !== "released" && (hasOutlasted ? to <= endsAt && was("holder", to - 1) : to <= at);
+  if (isLost) {
+    const fault = HOLDER_FAULTS.find((kind) => was(kind, to - 1));
+    return { is: "lost", client, at: to, ...(fault && { fault }) };
+  }
   return covers(hold, first.from) && covers(hold, end) ? { is: hasOutlasted ? "kept" : "assigned", client } : null;
 }

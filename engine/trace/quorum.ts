@@ -55,9 +55,11 @@ export function placeIn(conf: ConfView, id: ProcessId): ConfPlace {
 export function newestConf(members: Iterable<MemberView>): ConfView {
   const all = [...members];
   const rank = ({ role, liveness }: MemberView): number => (isDown(liveness) ? 0 : role === "leader" ? 2 : 1);
+  // A member that is cut off raises its term without learning anything, so only a leader's term counts.
+  const ledTerm = ({ role, term }: MemberView): number => (role === "leader" ? term : 0);
   const [best] = all
     .filter(({ conf }) => conf !== null && conf.voters.length > 0)
-    .sort((a, b) => rank(b) - rank(a) || b.term - a.term || b.applied - a.applied);
+    .sort((a, b) => rank(b) - rank(a) || ledTerm(b) - ledTerm(a) || b.applied - a.applied);
   return best?.conf ?? { voters: all.map(({ id }) => id), votersOutgoing: [], learners: [], learnersNext: [] };
 }
 

@@ -198,6 +198,8 @@ export interface VoteView {
   readonly answer: "granted" | "denied" | "ignored";
   /** Whether the candidate has counted the reply. */
   readonly counted: boolean;
+  /** For another member's granted vote, which is sent only once it is saved. A crash before that loses it. */
+  readonly disk?: "saving" | "saved" | "lost";
   /** Why the vote was not granted: the `rule`, and the values that it was applied to. */
   readonly reason: NoteContent["figures"] | null;
 }

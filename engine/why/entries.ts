@@ -1,4 +1,5 @@
 /** Explains why a log entry was overwritten or is missing from a new leader's log. */
+import type { Micros } from "../base/units.ts";
 import { type ChartBand, covers } from "../chart/chart.ts";
 import { type Reasons, stepAt } from "./answer.ts";
 import { timeoutBefore } from "./elections.ts";
@@ -20,11 +21,22 @@ export function entryLostInViolation(reader: ChartReader): EntryCopy | undefined
   if (leadership === undefined || commit === undefined) return undefined;
   const copies = reader.copies("index", Number(commit.figures["index"]));
   const theirs = copies.find((copy) => reader.id(copy.lane) === commit.process && covers(copy, commit.at));
-  const own = copies.find((copy) => copy.lane === leadership.lane && covers(copy, leadership.from - 1));
+  return theirs && lostTo(reader, leadership, theirs);
+}
+
+/** This copy as lost to the current leader, if that was elected in a later term without it. */
+export function entryLostToLeader(reader: ChartReader, copy: EntryCopy, at: Micros): EntryCopy | undefined {
+  const leadership = reader.bandsAt(at, "leader").findLast(({ term = 0 }) => term > copy.term);
+  return leadership && lostTo(reader, leadership, copy);
+}
+
+function lostTo(reader: ChartReader, leadership: ChartBand, entry: EntryCopy): EntryCopy | undefined {
+  const { lane, from, began } = leadership;
+  const own = reader.copies("index", entry.index).find((copy) => copy.lane === lane && covers(copy, from - 1));
   // If the leader's log starts after the entry, the entry is in its snapshot.
-  const [last] = reader.logAt(leadership.lane, leadership.from - 1, 1);
-  const isKept = own === undefined ? (last?.index ?? Infinity) > (theirs?.index ?? 0) : own.term === theirs?.term;
-  return theirs === undefined || isKept ? undefined : { ...theirs, to: leadership.from, ended: leadership.began };
+  const [last] = reader.logAt(lane, from - 1, 1);
+  const isKept = own === undefined ? (last?.index ?? Infinity) > entry.index : own.term === entry.term;
+  return isKept ? undefined : { ...entry, to: from, ended: began };
 }
 
 /** The leadership that began with this event, or whose message caused it. */

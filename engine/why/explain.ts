@@ -5,9 +5,9 @@ import { type Explanation, type ExplanationStep, type Question, type Reasons, st
 import { whyAny } from "./any-event.ts";
 import { claimOf, leaderAt } from "./claims.ts";
 import { staleLeaderSteps, whyNoLeader, whyPrimary, whyRefused, whySteppedDown, whyWon } from "./elections.ts";
-import { entryLostBy, entryLostInViolation, whyEntryLost } from "./entries.ts";
+import { entryLostBy, entryLostInViolation, entryLostToLeader, whyEntryLost } from "./entries.ts";
 import { grantAt, whyBelieves, whyExpired, whyStaleWrite, whyStillBelieves } from "./locks.ts";
-import type { ChartReader } from "./reader.ts";
+import type { ChartReader, EntryCopy } from "./reader.ts";
 import { whyWaits } from "./waiting.ts";
 
 /** Returns null if the subject has not occurred by `now`, or lies outside the chart's detail window. */
@@ -34,6 +34,8 @@ function reasonsFor(reader: ChartReader, question: Question, at: Micros): (Reaso
   }
   // A lock that expires purely by the clock has no trace event.
   if (question.about === "event" && question.event === 0) return reasonsFor(reader, { about: "expiry" }, at);
+  const loss = question.about === "entry" ? whyLeaderLacks(reader, question, at) : undefined;
+  if (loss !== undefined) return loss;
   const subject = subjectOf(reader, question, at);
   if (subject === undefined)
     return question.about === "leader" ? { ...whyNoLeader(reader, at), about: { event: 0, at } } : undefined;
@@ -41,6 +43,24 @@ function reasonsFor(reader: ChartReader, question: Question, at: Micros): (Reaso
   const known = specificReasons(reader, subject.event, at) ?? whyAny(reader, subject.event);
   const reasons = question.about === "breach" ? whyViolation(reader, known) : known;
   return reasons && { ...reasons, about: { event: subject.event, at } };
+}
+
+type AboutEntry = Extract<Question, { about: "entry" }>;
+
+function copyOf(reader: ChartReader, { id, index }: AboutEntry, at: Micros): EntryCopy | undefined {
+  return reader.copies("index", index).findLast((copy) => reader.id(copy.lane) === id && copy.from <= at);
+}
+
+/** An entry that can no longer commit is explained by its loss, and not by how it came into the log. */
+function whyLeaderLacks(
+  reader: ChartReader,
+  question: AboutEntry,
+  at: Micros,
+): (Reasons & { about: Subject }) | undefined {
+  const copy = copyOf(reader, question, at);
+  const lost = copy && entryLostToLeader(reader, copy, at);
+  const reasons = lost && reader.has(lost.ended) ? whyEntryLost(reader, lost) : undefined;
+  return lost && reasons && { ...reasons, about: { event: lost.ended, at } };
 }
 
 /** @param reasons the explanation of the event at which the invariant was violated */
@@ -80,11 +100,7 @@ export function subjectOf(reader: ChartReader, question: Question, at: Micros): 
       return message && { event: message.ended || message.sent, at: message.sentAt };
     }
     case "entry":
-      return beginningOf(
-        reader
-          .copies("index", question.index)
-          .findLast((copy) => reader.id(copy.lane) === question.id && copy.from <= at),
-      );
+      return beginningOf(copyOf(reader, question, at));
     case "process": {
       const bands = reader.chart.bands.filter((band) => reader.id(band.lane) === question.id && covers(band, at));
       // A client's view of the lock is more informative than its being paused or partitioned.

@@ -34,7 +34,7 @@ function answersIn({ spec, run, view }: ScriptedRun) {
     const band = reader.chart.bands.find(({ kind, lane }) => kind === "leader" && reader.id(lane) === id);
     return ask({ about: "event", event: present(band, "a leader").ended });
   };
-  return { ask, stepDown };
+  return { ask, stepDown, reader };
 }
 
 /** Runs until the next election is won, and returns the first step that it showed last. */
@@ -164,4 +164,11 @@ it("keeps two leases apart that expire in one instant", async () => {
     [["api-2"], false],
     [["api-3"], true],
   ]);
+});
+
+it("explains an entry that the new leader lacks by its loss, and another entry by its append", async () => {
+  const { ask, reader } = answersIn(await raft("split n5; write 1 n5; at 2"));
+  const lost = ask({ about: "entry", id: "n5", index: 2 });
+  expect(lost).toMatchObject({ kind: "whyLeaderLacks", lines: { 0: expect.stringMatching(/partition separates n5/) } });
+  expect(explain(reader, { about: "entry", id: "n5", index: 1 }, reader.chart.endsAt)?.title.kind).toBe("whyThis");
 });

@@ -43,15 +43,15 @@ it.each([
   ],
   [`${STORE}; at 5; lossy n2 n1 50; at 6; cut-one-way n3 n1; at 7`, [/^Up to 50% of/, /^n1 cannot hear n3$/]],
   [`${STORE}; at 5; slow-network 3000; at 12`, [/^Messages between members take up to 3\ss$/]],
-  [`${LOCK}; at 0.5; crash n1; at 3.5`, [/^A held the lock throughout$/]],
+  [`${LOCK}; at 0.5; crash n1; at 3.5`, [/^A kept the lock through the stall$/]],
   [`${LOCK}; at 0.5; crash n1 n2; at 10; restart n1; at 13`, [/^the lock stayed with A meanwhile$/]],
   [`${LOCK}; at 0.5; slow-disk n1 4; at 3`, [/^A keeps the lock$/, /^none has failed so far$/]],
-  [`${LOCK}; at 0.5; crash A n1; at 7; restart n1; at 14`, [/^A lost the lock$/]],
+  [`${LOCK}; at 0.5; crash A n1; at 7; restart n1; at 14`, [/^A lost the lock while down$/]],
   [
     `${LOCK}; at 1.2; crash n2; cut n1 n3; at 3.3; heal; at 8.5; pause n3; at 10.6; resume n3; restart n2; at 14`,
     [/^Writes stalled twice/],
   ],
-  [`${LOCK}; at 2; pause A; at 4; crash n1; at 16; restart n1; resume A; at 18`, [/^A lost the lock$/]],
+  [`${LOCK}; at 2; pause A; at 4; crash n1; at 16; restart n1; resume A; at 18`, [/^A lost the lock while paused$/]],
   [`${LOCK}; at 1; slow-network 400; at 3; slow-network 5; at 5`, [/^Writes took as long as 1\.6\ss$/]],
 ])("%s", async (script, expected) => {
   const { spec, run, view } = await ScriptedRun.of(script);

@@ -229,7 +229,7 @@ const LIES: readonly (readonly [RunSpec, script: string, lines: string[]])[] = [
       "7 failed",
       "the leader changed twice",
       "A keeps the lock",
-      "B held the lock throughout",
+      "B kept the lock through the stall",
       "the lock stayed with A meanwhile",
       "A lost the lock",
     ],

@@ -15,10 +15,13 @@ export class Candidacies {
   readonly #timeout: Micros;
   /** The id of the earliest candidacy that changed since the last delta. */
   #changedFrom = NONE;
+  /** The voters that may have a vote that is not on disk yet. This spares most fsyncs a search. */
+  readonly #saving: Set<string>;
 
   constructor(candidacies: readonly Candidacy[], { tick, electionTicks }: Timing) {
     this.#timeout = tick * electionTicks;
     this.#all = [...candidacies];
+    this.#saving = new Set(candidacies.flatMap(({ votes }) => Object.keys(votes)));
   }
 
   get all(): readonly Candidacy[] {
@@ -45,9 +48,13 @@ export class Candidacies {
       case "crashed":
       case "panicked":
       case "retired":
+        this.#endSaving(member, "lost");
         return this.#end(member, at, "lost");
-      case "vote-cast":
-        return this.#answer(event, member, { at, answer: "granted", counted: false, reason: null });
+      case "vote-cast": {
+        const vote = { at, answer: "granted", counted: false, reason: null } as const;
+        if (!event.pre) this.#saving.add(member.id);
+        return this.#answer(event, member, event.pre ? vote : { ...vote, disk: "saving" });
+      }
       case "vote-refused":
         return this.#answer(event, member, { at, answer: "denied", counted: false, reason: reasonParams(event.why) });
       case "vote-ignored": {
@@ -64,6 +71,22 @@ export class Candidacies {
         return this.#count(member, event.from, event.answer, at);
       default:
         return;
+    }
+  }
+
+  onSynced(member: MemberView): void {
+    this.#endSaving(member, "saved");
+  }
+
+  #endSaving({ id }: MemberView, disk: "saved" | "lost"): void {
+    if (!this.#saving.delete(id)) return;
+    for (const candidacy of this.#all) {
+      const vote = candidacy.votes[id];
+      if (vote?.disk === "saving")
+        this.#update(
+          (one) => one === candidacy,
+          (one) => withVote(one, id, { ...vote, disk }),
+        );
     }
   }
 

@@ -218,6 +218,7 @@ export class Fold {
     const member = process === null ? null : this.#members.draft(process);
     if (member !== null) {
       if (event.type === "crashed") this.#keepStored(member);
+      if (event.type === "synced") this.#candidacies.onSynced(member);
       this.#conditions.addOfMember(traced, member, event);
       if (this.#members.addFrequent(traced, member, event)) return this.#costs.addFrequent(traced, member, event);
       this.#addMember(traced, member);

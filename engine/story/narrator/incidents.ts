@@ -2,7 +2,7 @@
 import { type Micros, MS } from "../../base/units.ts";
 import type { LinkEnds, ProcessId } from "../../bus/command.ts";
 import type { ServerFault } from "../../trace/faults.ts";
-import type { Incident, LockOutcome } from "../../trace/incident.ts";
+import type { HolderFault, Incident, LockOutcome } from "../../trace/incident.ts";
 import type { Localized } from "../story.ts";
 import { be, listed, PAST, PRESENT, roughTime, sentence, type Tense } from "./phrases.ts";
 
@@ -86,23 +86,32 @@ function leaderWords({ leaderChanges }: Incident): Localized | false {
   return count > 0 && [`the leader changed ${times(count)}`, `领导者更换 ${count} 次`];
 }
 
-function lockWords(is: LockOutcome["is"], name: string, tense: Tense): Localized {
-  if (is === "lost") return [`${name} lost the lock`, `${name} 失去了锁`];
+/** The holder's own fault, without which the line would seem to blame the servers. */
+const WHILE: Readonly<Record<HolderFault, Localized>> = {
+  paused: [" while paused", "在停顿期间"],
+  down: [" while down", "在宕机期间"],
+  isolated: [" while cut off", "在被隔离期间"],
+};
+
+function lockWords({ is, fault }: LockOutcome, name: string, { stalls }: Incident): Localized {
+  const [en, zh] = fault === undefined ? ["", ""] : WHILE[fault];
+  if (is === "lost") return [`${name} lost the lock${en}`, `${name} ${zh}失去了锁`];
+  const tense = stalls.at(-1)?.to === null ? PRESENT : PAST;
+  const kept = `kept the lock through the ${stalls.length === 1 ? "stall" : "stalls"}`;
   return is === "kept"
-    ? [`${name} ${tense("keeps the lock", "held the lock throughout")}`, `其间 ${name} 一直持有锁`]
-    : [`the lock ${tense("stays", "stayed")} with ${name} meanwhile`, `其间锁一直记在 ${name} 名下`];
+    ? [`${name} ${tense("keeps the lock", kept)}`, `停滞期间 ${name} 一直持有锁`]
+    : [`the lock ${tense("stays", "stayed")} with ${name} meanwhile`, `停滞期间锁一直记在 ${name} 名下`];
 }
 
 /** One line. Null if the incident has cost nothing so far. */
 export function costLine(incident: Incident, nameOf: (client: ProcessId) => string): Localized | null {
-  const { lock, stalls, isPartial } = incident;
-  const tense = stalls.at(-1)?.to === null ? PRESENT : PAST;
+  const { lock, isPartial } = incident;
   const parts = [
     stallWords(incident),
     delayWords(incident),
     failureWords(incident),
     leaderWords(incident),
-    lock !== null && lockWords(lock.is, nameOf(lock.client), tense),
+    lock !== null && lockWords(lock, nameOf(lock.client), incident),
   ].filter((part) => part !== false);
   if (parts.length === 0) return null;
   if (isPartial) parts.push(["earlier ones are not counted", "更早的未计入"]);

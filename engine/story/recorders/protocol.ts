@@ -1,18 +1,17 @@
 /** Records every message, note and vote of a run. */
 import type { Micros } from "../../base/units.ts";
 import type { ViewSample } from "../../run/fold/fold.ts";
-import type { MessageId, ProcessId } from "../../bus/command.ts";
+import type { MessageId } from "../../bus/command.ts";
 import type { TraceEvent } from "../../bus/events.ts";
 import type { Candidacy, Flight, Note, ViolationView } from "../../trace/view.ts";
 import type { ProtocolReplay, RecordedFlight } from "../protocol-replay.ts";
-import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
+import type { TrackWriter } from "./track-writer.ts";
 
 export class ProtocolRecorder {
   readonly #startsAt: Micros;
   readonly #flights = new Map<MessageId, RecordedFlight>();
   readonly #notes: Note[] = [];
   readonly #candidacies: TrackWriter<readonly Candidacy[]> = [];
-  readonly #syncing: TrackWriter<readonly ProcessId[]> = [];
 
   constructor(startsAt: Micros) {
     this.#startsAt = startsAt;
@@ -26,14 +25,12 @@ export class ProtocolRecorder {
     this.#flights.set(flight.id, { ...flight, endsAt: at - this.#startsAt, lost });
   }
 
-  sample({ at, flights, notes, members }: ViewSample, candidacies: readonly Candidacy[]): void {
+  sample({ at, flights, notes }: ViewSample, candidacies: readonly Candidacy[]): void {
     const now = at - this.#startsAt;
     for (const flight of flights) this.#addFlight(flight);
     for (const note of notes) this.#notes.push({ ...note, at: note.at - this.#startsAt });
     const last = this.#candidacies.at(-1)?.[1];
     if (last === undefined || candidacies.some((one, i) => one !== last[i])) this.#candidacies.push([now, candidacies]);
-    const syncing = members.filter(({ fsyncs }) => fsyncs > 0).map(({ id }) => id);
-    appendIfChanged(this.#syncing, now, syncing);
   }
 
   replay(violation: ViolationView | null): ProtocolReplay {
@@ -41,7 +38,6 @@ export class ProtocolRecorder {
       flights: [...this.#flights.values()],
       notes: this.#notes,
       candidacies: this.#candidacies,
-      syncing: this.#syncing,
       violation: violation && { ...violation, at: violation.at - this.#startsAt },
     };
   }

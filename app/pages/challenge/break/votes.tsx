@@ -32,10 +32,9 @@ export function Votes() {
   );
 }
 
-function trafficAt({ flights, syncing }: ProtocolReplay, at: Micros): Traffic {
+function trafficAt({ flights }: ProtocolReplay, at: Micros): Traffic {
   const inFlight = flights.filter(({ sentAt, endsAt }) => sentAt <= at && at < (endsAt ?? Infinity));
   return {
     flights: new Map(inFlight.map((flight) => [flight.id, { ...flight, lost: null }])),
-    members: new Map(valueAt(syncing, at).map((id) => [id, { fsyncs: 1 }])),
   };
 }

@@ -128,7 +128,7 @@ describe("the lock's settings", () => {
     ["2 lost", { ...file, writes: [], counter: { reads: [], accepted: 5, value: 3 } }],
     ["3 lost", { ...file, lostUpdates: 1, writes: [], counter: { reads: [], accepted: 4, value: 1 } }],
     [null, { ...file, lostUpdates: 0 }],
-  ])("warn of %s (%#)", (text, resource) => expect(resourceContent(resource, "en").news).toBe(text));
+  ])("warn of %s (%#)", (text, resource) => expect(resourceContent(resource, [], "en").news).toBe(text));
 });
 
 describe("the log layer", () => {

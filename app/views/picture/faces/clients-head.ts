@@ -46,7 +46,13 @@ export function clientsHead(moment: Moment, options: Options, showsFencing: bool
   if (resource === null) return { heading, lockMenu, remark: null, chip: null };
 
   const label = options.labels?.["file"];
-  const { name: names, news, fencing, writer, isDamaged } = resourceContent(resource, language.lang, label);
+  const {
+    name: names,
+    news,
+    fencing,
+    writer,
+    isDamaged,
+  } = resourceContent(resource, view.lab?.believed ?? [], language.lang, label);
   const room = rest.width - Math.min(lockMenu.width, LOCK_WIDTH_MIN) - HEADING_GAP - 2 * CHIP.padding - arrow;
   const stateRoom = room - ruler.roomFor(names.at(-1) ?? "", NAME) - CHIP.gap;
   // A live run's chip is the menu of fencing, so there the fencing comes first.

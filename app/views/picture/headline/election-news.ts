@@ -109,7 +109,9 @@ export function electionNews(view: Mirror, language: Language, chain: Chain | nu
   const detail = diskNews(view, language)?.detail ?? messages.waiting;
   const split = splitVoteOf(view);
   if (split?.isOver === false) return { title: messages.split(split.needed), detail, wonAt: null };
-  if (first !== undefined)
+  // A member that was cut off may have campaigned all along. The steps then still wait for a timer.
+  const awaitsTimer = chain?.kind === "election" && chain.legs.length === 0;
+  if (first !== undefined && !awaitsTimer)
     return { title: open.length > 1 ? messages.elections : messages.election(first.candidate), detail, wonAt: null };
   if (status.is === "alone") return { title: messages.alone(status.leader), detail: stuck, wonAt: null };
   return {

@@ -57,16 +57,23 @@ it.each([
   ],
   [
     "run; at 2; split n1; at 12; heal; at 15",
-    /^n1 was cut off\. n3 now leads\. \| Writes stalled for .* · A held the lock throughout$/,
+    /^n1 was cut off\. n3 now leads\. \| Writes stalled for .* · A kept the lock through the stall$/,
   ],
   [
     `${WRITING}; slow-network 400; at 9; slow-network 5; at 11`,
     /^Messages between members took up to 400 ms\. \| Writes took as long as 1\.\d s$/,
   ],
+  [
+    `${WRITING}; crash n1; at 8; slow-disk n3 2; at 14; restart n1; at 17`,
+    /^n1 was down\. n3’s disk takes up to 2 s for an fsync\. \| Writes stalled/,
+  ],
+  [`${WRITING}; crash n1; pause n3; at 9; resume n3; at 13`, /^n1 is down\. n3 was paused\. \| Writes stalled/],
+  // The isolated member has the highest term, and has not heard of the removal.
+  ["run raft seed=7; at 1; crash n1; split n2; at 1.5; remove n5; at 4", /^No quorum.* \| 3 of 4 up/],
   ["run raft; at 1; crash n5; at 2", /· n5 crashed · no write could commit for \d+ ms$/],
   [
     "run etcd services=off members=5; at 6; crash n5; at 7; split n1 n2; at 13; heal; at 17",
-    /^n5 was down\. n3 and n4 were cut off\. \| Writes stalled/,
+    /^n5 is down\. n3 and n4 were cut off\. \| Writes stalled/,
   ],
   [HANDOVER, /^n2 hands over to n1, so no timer has to run out\./],
   [
@@ -83,7 +90,7 @@ it.each([
   ],
   [
     "run; at 2; crash n1; at 5",
-    "n1 crashed. n3 now leads. | Writes stalled for 961 ms · the leader changed once · A held the lock throughout",
+    "n1 crashed. n3 now leads. | Writes stalled for 961 ms · the leader changed once · A kept the lock through the stall",
   ],
   [
     "run; at 2; crash n2; at 3",

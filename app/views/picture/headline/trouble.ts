@@ -10,8 +10,10 @@ import {
   PAST,
   PRESENT,
   roughTime,
+  type ServerFault,
 } from "../../../../engine/api/incidents.ts";
-import { type Micros, nameIn, type ProcessId } from "../../../../engine/index.ts";
+import { isEqual, type Micros, nameIn, type ProcessId } from "../../../../engine/index.ts";
+import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { memoized } from "../../../shared/memoized.ts";
@@ -47,6 +49,14 @@ function startedMembers({ memberIds, membership }: Mirror): ProcessId[] {
   return memberIds.filter((id) => membership.every((one) => one.id !== id || (one.is !== "removed" && one.isStarted)));
 }
 
+type SlowDisk = Mirror["slow"]["disks"][number];
+
+const slowDisks = (view: Mirror): SlowDisk[] => view.slow.disks.filter(({ id }) => livenessOf(id)(view) === "running");
+
+/** Its waits come and go with the writes, so a slow disk is named by its fsync's time unless it stalls the cluster. */
+const slowDiskSentence = ({ id, takes }: SlowDisk, lang: Lang): string =>
+  MESSAGES[lang].slowDisk(id, inLang(roughTime(takes), lang));
+
 /** Empty if no member or link has a fault. */
 export function faultsText(view: Mirror, language: Language): string {
   const { lang } = language;
@@ -56,12 +66,7 @@ export function faultsText(view: Mirror, language: Language): string {
     ...faults.flatMap((fault) =>
       fault.is === "disk" && !isStalled(view) ? [] : inLang(faultSentence(fault, PRESENT), lang),
     ),
-    // Its waits come and go with the writes, so a slow disk is named by its fsync's time until it stalls the cluster.
-    ...view.slow.disks.flatMap(({ id, takes }) =>
-      livenessOf(id)(view) === "running" && !isStalled(view)
-        ? MESSAGES[lang].slowDisk(id, inLang(roughTime(takes), lang))
-        : [],
-    ),
+    ...(isStalled(view) ? [] : slowDisks(view)).map((disk) => slowDiskSentence(disk, lang)),
     ...unstarted.map(({ id }) => MESSAGES[lang].unstarted(id)),
   ];
   return inOneLine(sentences.slice(0, FAULTS_NAMED), language);
@@ -73,14 +78,23 @@ function repairsIn(view: Mirror, { stalls, from }: Incident): Micros[] {
   return faultIntervals(accountFor(view)).flatMap(({ to }) => (to !== null && to > since ? to : []));
 }
 
-/** The faults just before the first repair in the last stall, or at its end. Without a stall, before the last repair. */
+/**
+ * The faults just before the first repair in the last stall, or at its end. Without a stall, before the last repair.
+ * Those that remain are in the present tense.
+ */
 function pastFaults(view: Mirror, incident: Incident, { lang }: Language): string[] {
   const account = accountFor(view);
   const [stall, repairs] = [incident.stalls.at(-1), repairsIn(view, incident)];
   const at = stall ? Math.min(stall.to ?? view.at, ...repairs) : Math.max(incident.from, ...repairs);
+  const standing = faultsAt(account, view.at, account.servers);
+  const sentenceOf = (fault: ServerFault): string => {
+    const disk = fault.is === "disk" && fault.who.length === 1 && slowDisks(view).find(({ id }) => id === fault.who[0]);
+    if (disk) return slowDiskSentence(disk, lang);
+    return inLang(faultSentence(fault, standing.some((one) => isEqual(one, fault)) ? PRESENT : PAST), lang);
+  };
   return faultsAt(account, at - 1, account.servers)
     .slice(0, FAULTS_NAMED)
-    .map((fault) => inLang(faultSentence(fault, PAST), lang));
+    .map(sentenceOf);
 }
 
 /** A leader's loss does not explain a stall that needed a repair to end, or a quorum that several faults have cost. */

@@ -1,5 +1,5 @@
 /** What the lock protects, as the chip beside the clients' heading says it. */
-import { clientName, type LabView, type ResourceView, updatesLost } from "../../../../engine/index.ts";
+import { checksTokens, clientName, type LabView, type ResourceView, updatesLost } from "../../../../engine/index.ts";
 import { fencingOf } from "../../../../engine/api/lock-labs.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -27,10 +27,16 @@ export interface ResourceContent {
   readonly writer: Wordings;
 }
 
-export function resourceContent(resource: ResourceView, lang: Lang, label?: string): ResourceContent {
+/** @param believed the clients' holds, which show whether this lock issues tokens before anything is written */
+export function resourceContent(
+  resource: ResourceView,
+  believed: LabView["believed"],
+  lang: Lang,
+  label?: string,
+): ResourceContent {
   const messages = PICTURE_MESSAGES[lang];
-  const { counter, lostUpdates, refused, writer, fenced, greatest } = resource;
-  const lacksTokens = fenced && writer !== null && greatest === null;
+  const { counter, lostUpdates, refused, writer, fenced } = resource;
+  const lacksTokens = fenced && (writer !== null || believed.length > 0) && !checksTokens({ resource, believed });
   // A counter loses updates, and a file takes stale writes.
   const damage = (counter ? messages.lost : LOCK_MESSAGES[lang].staleWrites)(updatesLost(resource));
   const usual = counter ? messages.counter(counter.value) : messages.file;

@@ -1,5 +1,5 @@
 /** What the tally says about the cause of its election: late votes, or an earlier election that the voters ignored. */
-import { type ElectionCause, roughTime } from "../../../../engine/api/incidents.ts";
+import { type ElectionCause, listed, roughTime } from "../../../../engine/api/incidents.ts";
 import { type Candidacy, MS, type Timing } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages, inLang } from "../../../i18n/messages.ts";
@@ -11,14 +11,14 @@ const MESSAGES = defineMessages({
     lateVotesBefore: (range: string) => `Earlier votes came back later than the election timeout (${range}).`,
     latency: (time: string, range: string) =>
       `Messages took ${time}. At that latency, votes can come back later than the election timeout (${range}).`,
-    ignoredBefore: (id: string, term: number) =>
-      `Voters ignored ${id} in term ${term}, because they thought that they still had a leader (CheckQuorum).`,
+    ignoredBefore: (voters: string, id: string, term: number) =>
+      `${voters} ignored ${id} in term ${term}, believing that there was still a leader (CheckQuorum).`,
   },
   zh: {
     lateVotes: (range) => `选票回来时已经超过了选举超时（${range}）。`,
     lateVotesBefore: (range) => `此前的选票回来时已经超过了选举超时（${range}）。`,
     latency: (time, range) => `消息走了 ${time}。延迟这么高，选票回来时可能已经超过选举超时（${range}）。`,
-    ignoredBefore: (id, term) => `任期 ${term} 中，投票者以为领导者还在，所以忽略了 ${id}（CheckQuorum）。`,
+    ignoredBefore: (voters, id, term) => `任期 ${term} 中，${voters} 以为领导者还在，所以忽略了 ${id}（CheckQuorum）。`,
   },
 });
 
@@ -57,8 +57,10 @@ export function explainLateVotes(lang: Lang, shown: Candidacy, elections: Electi
   return shown.outcome === "won" && !shown.pre ? messages.lateVotesBefore(range) : messages.lateVotes(range);
 }
 
-const isIgnored = ({ votes }: Candidacy): boolean =>
-  Object.values(votes).some(({ reason }) => reason?.["rule"] === "leader-lease");
+const ignoringVoters = ({ votes }: Candidacy): string[] =>
+  Object.entries(votes).flatMap(([id, { reason }]) => (reason?.["rule"] === "leader-lease" ? id : []));
+
+const isIgnored = (candidacy: Candidacy): boolean => ignoringVoters(candidacy).length > 0;
 
 /** The ignored election whose term deposed the last leader, and so led to the shown one. */
 function ignoredBefore(shown: Candidacy, elections: Elections): Candidacy | null {
@@ -86,5 +88,7 @@ export const blamesCheckQuorum = (shown: Candidacy, elections: Elections): boole
  */
 export function explainIgnoredElection(lang: Lang, shown: Candidacy, elections: Elections): string | null {
   const before = ignoredBefore(shown, elections);
-  return before && MESSAGES[lang].ignoredBefore(before.candidate, before.term);
+  if (before === null) return null;
+  const voters = inLang(listed(ignoringVoters(before).toSorted()), lang);
+  return MESSAGES[lang].ignoredBefore(voters, before.candidate, before.term);
 }

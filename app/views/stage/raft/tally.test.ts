@@ -8,6 +8,7 @@ import { linksOf } from "../faults.ts";
 import { liveLanes } from "../../live/timeline/live-lanes.ts";
 import { logRows } from "../log/rows.ts";
 import { electionsIn, explainIgnoredElection } from "./tally-causes.ts";
+import { ScriptedRun } from "../../picture/testing.ts";
 import { explainVotes, latestElection, slotsOf, votesMissing } from "./tally.ts";
 
 const ids = (names: string) => names.split(" ") as ProcessId[];
@@ -70,7 +71,7 @@ it("an election that CheckQuorum made the voters ignore is still explained durin
   ] as const;
   expect((await play(...steps, 830)).states).toEqual(["self", "ignored", "ignored", "ignored", "ignored"]);
   const { view, candidacy } = await play(...steps, 1_500);
-  expect(explainIgnoredElection("en", candidacy, electionsIn(view))).toMatch(/^Voters ignored n1 in term 2/);
+  expect(explainIgnoredElection("en", candidacy, electionsIn(view))).toMatch(/^n2, n3.* ignored n1 in term 2/);
 });
 
 it("the log's rows say why they differ from the leader's, and what a repair overwrote", async () => {
@@ -122,4 +123,15 @@ it("a campaign for an old term does not displace the election that a majority ha
   const late = { ...current, id: 2, candidate: N1, term: 4, from: 20, votes: {} };
   expect(latestElection([current, late])).toEqual([current]);
   expect(latestElection([{ ...current, votes: {} }, late])).toEqual([late]);
+});
+
+it("a winner's tally counts no vote that waits for its voter's disk, or that a crash has lost", async () => {
+  const run = await ScriptedRun.of("run raft seed=7; at 1; slow-disk n1 4; crash n5; at 1.5");
+  const stateOfN1 = () => {
+    const won = run.view.candidacies.findLast(({ outcome }) => outcome === "won")!;
+    return slotsOf(won, won.halves.flat(), run.view).find(({ id }) => id === "n1")?.state;
+  };
+  expect(stateOfN1()).toBe("saving");
+  await run.do("crash n1");
+  expect(stateOfN1()).toBe("no-reply");
 });

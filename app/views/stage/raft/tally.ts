@@ -5,7 +5,6 @@ import {
   isDown,
   majority,
   type MemberState,
-  type MemberView,
   type Note,
   type ProcessId,
 } from "../../../../engine/index.ts";
@@ -15,12 +14,11 @@ import { labelOf, type Labels } from "../../../shared/link/labels.ts";
 import { RAFT_MESSAGES } from "./messages.ts";
 
 /** In display order, so that the granted votes fill the tally towards the majority line. */
-const STATES = ["self", "saving", "granted", "in-flight", "denied", "ignored", "no-reply", "unasked"] as const;
+const STATES = ["self", "granted", "saving", "in-flight", "denied", "ignored", "no-reply", "unasked"] as const;
 type SlotState = (typeof STATES)[number];
 
 export interface Traffic {
   readonly flights: ReadonlyMap<Flight["id"], Pick<Flight, "kind" | "from" | "to" | "term" | "lost">>;
-  readonly members: ReadonlyMap<ProcessId, Pick<MemberView, "fsyncs">>;
 }
 
 /** A member that is cut off asks for pre-votes for a term that somebody has won without it. */
@@ -62,9 +60,9 @@ function slotState({ candidate, outcome, votes, term, pre }: Candidacy, id: Proc
     if (isRequest || isReply) return "in-flight";
   }
   if (vote?.answer !== "granted") return hasSaved || pre ? "no-reply" : "unasked";
-  // A winner stops counting at the majority. Until then, a voter replies only once its vote is on disk.
-  if (outcome === "won") return "granted";
-  return outcome === "open" && (view.members.get(id)?.fsyncs ?? 0) > 0 ? "in-flight" : "no-reply";
+  // A voter replies only once its vote is on disk, and a winner stops counting at the majority.
+  if (vote.disk === "saving" && outcome !== "lost") return "saving";
+  return outcome === "won" && vote.disk !== "lost" ? "granted" : "no-reply";
 }
 
 export function slotsOf(candidacy: Candidacy, voters: readonly ProcessId[], view: Traffic) {

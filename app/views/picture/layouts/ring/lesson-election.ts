@@ -30,8 +30,8 @@ export function electionIn(view: Mirror, since: Micros): Election | null {
   return shown === undefined ? null : { rivals: [shown, ...others], traffic: trafficOf(view, shown) };
 }
 
-/** A replay's view has neither messages nor writes to disk, but its legs tell of both. */
-function trafficOf(view: Mirror, { candidate, term, from: begunAt }: Candidacy): Traffic {
+/** A replay's view has no messages, but its legs tell of them. */
+function trafficOf(view: Mirror, { term, from: begunAt }: Candidacy): Traffic {
   const legs = legsOf(view).filter(({ start, kind }) => start >= begunAt && kind.includes("vote"));
   const flights = legs
     .filter((leg) => leg.stop === undefined && isUnderWay(leg, view.at))
@@ -39,12 +39,7 @@ function trafficOf(view: Mirror, { candidate, term, from: begunAt }: Candidacy):
       const sent = kind.endsWith("request") ? "vote-request" : "vote-granted";
       return [id, { kind: sent, from, to, term, lost: null }] as const;
     });
-  const isSaving = (id: ProcessId): boolean =>
-    view.members.get(id)?.liveness === "running" && !legs.some(({ from, to }) => from === id && to === candidate);
-  return {
-    flights: new Map(flights),
-    members: new Map(view.memberIds.map((id) => [id, { fsyncs: isSaving(id) ? 1 : 0 }])),
-  };
+  return { flights: new Map(flights) };
 }
 
 export function votesFor(candidacy: Candidacy, traffic: Traffic): readonly [has: number, of: number] {

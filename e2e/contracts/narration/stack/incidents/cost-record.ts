@@ -3,7 +3,7 @@ import type { AnyEvent, TraceEvent } from "../../../../../engine/bus/events.ts";
 import { clientName, SECOND } from "../../../../../engine/index.ts";
 import type { ClientFrame } from "../../../../../engine/systems/etcd/core/api/methods.ts";
 import { callId } from "../../../../../engine/systems/etcd/core/member/core.ts";
-import { type FaultRecord, isMember, type Period } from "./fault-record.ts";
+import { type FaultRecord, isDuring, isMember, type Period } from "./fault-record.ts";
 
 /** A time without a commit, in which no leader could take a write, or an entry waited at the leader. */
 export interface Wait extends Period {
@@ -41,6 +41,7 @@ export class CostRecord {
   /** The leader that has begun a transfer of leadership, and its successor. */
   handover: { readonly from: string; readonly to: string } | null = null;
   readonly #faults: FaultRecord;
+  readonly #ofClients: (Period & { readonly who: string; readonly is: string })[] = [];
   readonly #waits: Wait[] = [];
   /** The last index and the commit index of each member that thinks that it leads. */
   readonly #leaders = new Map<string, { last: number; commit: number }>();
@@ -59,11 +60,33 @@ export class CostRecord {
   add({ event, process, at }: TraceEvent): void {
     const who = String(process);
     this.#addWrite(who, event, at);
+    this.#addClientFault(who, event, at);
     if (process === null || isMember(who)) return this.#addProgress(who, event, at);
     if (event.type !== "lock-believes" && event.type !== "crashed") return;
     for (const belief of this.beliefs) if (belief.who === clientName(who)) belief.to = Math.min(belief.to, at);
     if (event.type === "lock-believes" && event.holds)
       this.beliefs.push({ who: clientName(who), from: at, to: Infinity });
+  }
+
+  /** @param is `paused`, `down`, or `cut off` from every member */
+  hadFault(who: string, is: string, at: number): boolean {
+    const has = (what: string): boolean =>
+      this.#ofClients.some((one) => one.who === who && one.is === what && isDuring(one, at));
+    return is === "cut off" ? this.#faults.founders.every((id) => has(`cut from ${id}`)) : has(is);
+  }
+
+  #addClientFault(process: string, event: AnyEvent, at: number): void {
+    const set = (id: string, is: string, isOn: boolean): void => {
+      if (!/^c\d/.test(id)) return;
+      const who = clientName(id);
+      for (const one of this.#ofClients) if (one.who === who && one.is === is) one.to = Math.min(one.to, at);
+      if (isOn) this.#ofClients.push({ who, is, from: at, to: Infinity });
+    };
+    if (event.type === "cut" || event.type === "mended")
+      for (const { from, to } of event.links) set(from, `cut from ${to}`, event.type === "cut");
+    if (!/^(?:paused|resumed|crashed|booted)$/.test(event.type)) return;
+    set(process, "paused", event.type === "paused");
+    set(process, "down", event.type === "crashed");
   }
 
   tookEffect({ calls }: TrueWrite): boolean {

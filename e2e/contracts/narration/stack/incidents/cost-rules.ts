@@ -104,10 +104,11 @@ const keptLock = (isBelieved: boolean) => (facts: Facts, who: string) =>
   });
 
 /** The hold has ended, and not by the holder's own unlock. */
-function lostLock(facts: Facts, who: string): boolean {
+function lostLock(facts: Facts, who: string, fault: string): boolean {
   const { truth } = facts;
   return heldAtStall(facts, who, (key, { from }) => {
     const [, endedAt] = [...truth.appliedAt].find(([, at]) => at > from && !isFirstAt(facts, key, at)) ?? [];
+    if (fault && !truth.costs.hadFault(who, fault, (endedAt ?? 0) - 1)) return false;
     return [...truth.applied.values()].some(
       (one) =>
         truth.appliedAt.get(one.key) === endedAt &&
@@ -137,7 +138,7 @@ export const COST_RULES: readonly Rule[] = [
     ({ truth }, times) => isBetween(truth, countIn(times), (incident) => leaderChangesIn(truth, incident)),
   ],
   [/(\w) keeps the lock/, (facts, who) => isStalled(facts) && keptLock(true)(facts, who)],
-  [/(\w) held the lock throughout/, keptLock(true)],
+  [/(\w) kept the lock through the stalls?/, keptLock(true)],
   [/the lock stay(?:s|ed) with (\w) meanwhile/, keptLock(false)],
-  [/(\w) lost the lock/, lostLock],
+  [/(\w) lost the lock(?: while (paused|down|cut off))?/, lostLock],
 ];
