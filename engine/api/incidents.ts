@@ -4,4 +4,4 @@ export { costLine, faultSentence } from "../story/narrator/incidents.ts";
 export { listed, PAST, PRESENT, roughTime } from "../story/narrator/phrases.ts";
 export { causeAt, type ElectionCause } from "../trace/election-cause.ts";
 export { faultsAt, type ServerFault } from "../trace/faults.ts";
-export { faultIntervals, type Incident, INCIDENT_PAUSE, incidentAt } from "../trace/incident.ts";
+export { explainsStall, faultIntervals, type Incident, INCIDENT_PAUSE, incidentAt } from "../trace/incident.ts";

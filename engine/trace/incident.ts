@@ -45,14 +45,35 @@ export const INCIDENT_PAUSE: Micros = 8 * SECOND;
 const FAULT_SPANS: ReadonlySet<SpanKind> = new Set(["down", "paused", "cut"]);
 
 /** The times in which a server, or a link between two servers, had a fault. */
-export function faultIntervals({ servers, spans, cost }: Account): Interval[] {
-  const joinsServers = (...ends: (ProcessId | undefined)[]): boolean =>
-    ends.every((id) => id === undefined || servers.includes(id));
+export function faultIntervals(account: Account): Interval[] {
+  const { slowLinks, diskWaits } = account.cost;
   return [
-    ...spans.filter(({ kind, process, other }) => FAULT_SPANS.has(kind) && joinsServers(process, other)),
-    ...cost.slowLinks.filter(({ link }) => joinsServers(link?.from, link?.to)),
-    ...cost.diskWaits,
+    ...outages(account),
+    ...slowLinks.filter(({ link }) => areServers(account, link?.from, link?.to)),
+    ...diskWaits,
   ];
+}
+
+const areServers = ({ servers }: Account, ...ends: (ProcessId | undefined)[]): boolean =>
+  ends.every((id) => id === undefined || servers.includes(id));
+
+const outages = (account: Account): Interval[] =>
+  account.spans.filter(({ kind, process, other }) => FAULT_SPANS.has(kind) && areServers(account, process, other));
+
+/**
+ * Whether the cause of the election that ended a stall accounts for all of that stall. It does not if a further fault
+ * came during the stall, or if another cause had deposed the leader.
+ */
+export function explainsStall(account: Account, cause: ElectionCause, { from, to }: Interval): boolean {
+  if (cause.is !== "silence") return true;
+  const isDuring = (at: Micros): boolean => from < at && at < (to ?? Infinity);
+  const isNamed = (at: Micros): boolean => cause.obstacles.some((obstacle) => obstacle.at === at);
+  const [first] = account.cost.causes.find(({ at, obstacles }) => at >= from && obstacles.length > 0)?.obstacles ?? [];
+  const kinds = cause.obstacles.flatMap(({ kind, because }) => [kind, because?.kind]);
+  return (
+    outages(account).every((outage) => !isDuring(outage.from) || isNamed(outage.from)) &&
+    (first === undefined || first.kind === "higher-term" || kinds.includes(first.kind))
+  );
 }
 
 /** The latest incident, as it stands at that time. Null if there has been none. */

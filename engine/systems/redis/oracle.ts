@@ -112,9 +112,11 @@ export class RedisOracle implements Oracle {
       const before = this.#facts.values.get(process);
       if (before !== undefined && this.#decides(process)) this.#recordLoss(before.value, event.why);
       if (process === this.#facts.primary) this.#clearOwner(event.why);
-      const values = new Map(this.#facts.values);
-      values.delete(process);
-      this.#facts.values = values;
+      // The servers that are down stand in for their lost copies only while no other copy has ended.
+      const { values, down } = this.#facts;
+      const isOver = (server: ProcessId, { value }: { readonly value: string }): boolean =>
+        server === process || (down.includes(server) && value === before?.value);
+      this.#facts.values = new Map([...values].filter(([server, held]) => !isOver(server, held)));
       return true;
     }
     if (event.type === "redis-command") {

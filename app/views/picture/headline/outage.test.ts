@@ -34,3 +34,12 @@ it.each([
   const { view } = await ScriptedRun.of(`run program=${script}; at -0.1`);
   expect(lockHeadline(view, languageOf("en")).title).toBe("The lock is free");
 });
+
+it("calls nobody Redlock's holder once only a paused server has a released key", async () => {
+  const run = await ScriptedRun.of("run program=redlock-published servers=5; at 1; crash n1 n2; pause n3; at 1.5");
+  const holder = () => run.view.lab?.held.find(({ to }) => to === null)?.client;
+  expect(holder()).toBeDefined();
+  await run.do("at 7");
+  expect(holder()).toBeUndefined();
+  expect(lockHeadline(run.view, languageOf("en")).title).toBe("No client can take the lock");
+});

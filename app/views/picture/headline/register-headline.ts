@@ -1,11 +1,11 @@
 /** The headline of Raft's own picture. The steps under it say what a request does, so the title is about the cluster. */
-import { causeAt, causeWords, PAST } from "../../../../engine/api/incidents.ts";
+import { causeAt, causeWords, explainsStall, PAST } from "../../../../engine/api/incidents.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { formatRoughSpan } from "../../../i18n/span.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { clusterOf, confPlaceOf } from "../../../shared/view/facts.ts";
+import { accountFor, clusterOf, confPlaceOf } from "../../../shared/view/facts.ts";
 import { describeUncommitted } from "../../stage/raft/uncommitted.ts";
 import { isCommitted } from "../model/chain.ts";
 import { splitVoteOf } from "../systems/raft/split-vote.ts";
@@ -28,7 +28,7 @@ function stallText(view: Mirror, language: Language): string | null {
   if (to === null || Math.max(lastActionAt(view), ...askedAt) > to) return null;
   const change = [...view.cost.leaderChanges.values()].findLast(({ at }) => at >= from);
   const cause = change && causeAt(view.cost.causes.values(), change.at, change.process);
-  const words = cause && causeWords(cause, PAST);
+  const words = cause && explainsStall(accountFor(view), cause, { from, to }) && causeWords(cause, PAST);
   const stalled = MESSAGES[language.lang].stalled(formatRoughSpan(language, to - from));
   return words ? `${inLang(words, language.lang)} · ${stalled}` : stalled;
 }

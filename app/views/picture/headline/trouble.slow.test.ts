@@ -70,6 +70,15 @@ it.each([
   [`${WRITING}; crash n1; pause n3; at 9; resume n3; at 13`, /^n1 is down\. n3 was paused\. \| Writes stalled/],
   // The isolated member has the highest term, and has not heard of the removal.
   ["run raft seed=7; at 1; crash n1; split n2; at 1.5; remove n5; at 4", /^No quorum.* \| 3 of 4 up/],
+  // The winner's own cause does not explain a stall that two crashes began.
+  [
+    "run raft seed=7; at 1; slow n5 n1 500; split n2; at 1.4; crash n3 n4; at 3; heal; at 6",
+    /· committed up to \d+ · no write could commit for/,
+  ],
+  [
+    "run raft seed=7; at 1; crash n1 n2; at 1.2; write 1; at 1.5; pause n5; at 1.6; write 2 n3; at 3; resume n5; at 5.3",
+    /· n5 was paused.* · no write could commit for/,
+  ],
   ["run raft; at 1; crash n5; at 2", /· n5 crashed · no write could commit for \d+ ms$/],
   [
     "run etcd services=off members=5; at 6; crash n5; at 7; split n1 n2; at 13; heal; at 17",

@@ -2,6 +2,7 @@
 import {
   causeSentence,
   costLine,
+  explainsStall,
   faultIntervals,
   faultSentence,
   faultsAt,
@@ -99,7 +100,9 @@ function pastFaults(view: Mirror, incident: Incident, { lang }: Language): strin
 
 /** A leader's loss does not explain a stall that needed a repair to end, or a quorum that several faults have cost. */
 function isWholeCause(view: Mirror, incident: Incident): boolean {
-  const [first] = incident.cause?.obstacles ?? [];
+  const [{ cause }, stall] = [incident, incident.stalls.at(-1)];
+  if (cause && stall && !explainsStall(accountFor(view), cause, stall)) return false;
+  const [first] = cause?.obstacles ?? [];
   if (first?.kind === "lost-quorum") return first.because !== undefined;
   return first?.kind !== "crash" || repairsIn(view, incident).every((at) => at > (incident.stalls.at(-1)?.to ?? 0));
 }

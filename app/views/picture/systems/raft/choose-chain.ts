@@ -80,6 +80,8 @@ function causesOf(view: Mirror, { writeOf, isNotable, typed }: StoreCauses): Cau
     ...writes.filter(isNotable),
     ...causedBy("catch-up")
       .filter(([first]) => view.membership.every(({ id, isStarted }) => id !== first?.to || isStarted))
+      // A slow link still carries the entries of a member that has stopped leading.
+      .filter(([first]) => first !== undefined && view.members.get(first.from)?.role === "leader")
       .map((legs) => catchUpChain(view, legs)),
   ];
   return { view, campaigns, typed, writes, notable };
