@@ -63,6 +63,7 @@ export interface Sentences {
   wasFree: None;
   notGranted: None;
   notRenewed: None;
+  notCopied: None;
   notReleased: None;
   notPinged: None;
   fromOutside: None;
@@ -93,6 +94,7 @@ export interface Sentences {
   winsByNewer: WithTerm & Entry;
   overwrites: WithTwoProcesses & Entry;
   lastRenewal: WithSpan;
+  lastCopy: WithSpan;
   leaseCounted: { readonly span: Micros };
   grantedOverdue: WithProcess;
   leaseRestarted: WithSpan;
@@ -101,6 +103,7 @@ export interface Sentences {
   lastPing: WithSpan;
   sessionExpires: WithProcess;
   lockExpires: WithProcess;
+  copyExpires: WithProcess;
   waiterExpires: WithProcess;
   letsGo: WithProcess;
   lockGone: WithProcess;

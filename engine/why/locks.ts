@@ -17,10 +17,19 @@ export function requestBefore(reader: ChartReader, event: number): number {
 
 const SESSION = { begins: "lastPing", ends: "sessionExpires", gist: "notPinged" } as const;
 const DEADLINE = { begins: "untilDeadline", ends: "deadlinePasses", gist: "notReleased" } as const;
+/** The holder may have gone on renewing on the old primary, and even have unlocked there. */
+const COPY = { begins: "lastCopy", ends: "copyExpires", gist: "notCopied" } as const;
 
-/** The sentences of a lock whose time is not kept by a lease. */
-function expiryPhrasesOf({ chart: { account } }: ChartReader): typeof SESSION | typeof DEADLINE | undefined {
-  return account.isEnsemble ? SESSION : account.hasDeadlines && DEADLINE;
+/** The sentences of a lock whose time is not kept by a lease, or whose last lease has outlasted a failover. */
+function expiryPhrasesOf(
+  { chart: { account, bands } }: ChartReader,
+  { from, to, leases = [] }: Grant,
+): typeof SESSION | typeof DEADLINE | typeof COPY | undefined {
+  if (account.isEnsemble) return SESSION;
+  if (account.hasDeadlines) return DEADLINE;
+  const renewedAt = leases.at(-1)?.from ?? from;
+  const [first, last] = [from, to - 1].map((at) => bands.findLast((one) => one.kind === "primary" && one.from <= at));
+  return last !== undefined && first?.lane !== last.lane && last.from >= renewedAt ? COPY : undefined;
 }
 
 /** The steps that explain how a grant ended, preceded by the fault that made its holder lose it. */
@@ -34,7 +43,7 @@ function endOf(reader: ChartReader, grant: Grant): (ExplanationStep | undefined)
   if (expired) {
     const found = timerBefore(reader, to);
     const spot = found === 0 ? { at: to, lane } : reader.spot(found);
-    const kind = expiryPhrasesOf(reader)?.ends ?? (wasUnused(reader, grant) ? "waiterExpires" : "lockExpires");
+    const kind = expiryPhrasesOf(reader, grant)?.ends ?? (wasUnused(reader, grant) ? "waiterExpires" : "lockExpires");
     return [renewalObstacle(reader, grant) ?? lastRenewal(reader, grant), { ...spot, phrase: { kind, who } }];
   }
   const successor = reader.chart.bands.find((band) => band.kind === "primary" && band.from === to);
@@ -94,7 +103,7 @@ function lastRenewal(reader: ChartReader, grant: Grant): ExplanationStep | undef
   const leadership = reader.chart.bands.find(({ kind, from }) => kind === "leader" && from === at);
   if (leadership !== undefined)
     return { at, lane: leadership.lane, phrase: { kind: "leaseRestarted", who: reader.id(leadership.lane), span } };
-  const own = expiryPhrasesOf(reader);
+  const own = expiryPhrasesOf(reader, grant);
   if (own !== undefined) return { at, lane, phrase: { kind: own.begins, who: reader.id(lane), span } };
   const kind = reader.chart.lanes[lane]?.kind === "leases" || wasUnused(reader, grant) ? "leaseCounted" : "lastRenewal";
   return { at, lane, phrase: { kind, who: reader.id(lane), span } };
@@ -120,7 +129,7 @@ export function whyExpired(reader: ChartReader, grant: Grant, end = reader.serve
   const request = requestBefore(reader, renewed);
   const both = {
     title: expiryTitle(reader, grant),
-    gist: { kind: expiryPhrasesOf(reader)?.gist ?? "notRenewed" },
+    gist: { kind: expiryPhrasesOf(reader, grant)?.gist ?? "notRenewed" },
     ends: [
       [end, from],
       [renewed, request === 0 ? from : reader.at(request)],
@@ -192,7 +201,8 @@ export function whyBelieves(reader: ChartReader, belief: ChartBand, at = belief.
     };
   }
   const [title, gets] = [{ kind: "whyHolds", who } as const, stepAt(reader, began, { kind: "getsLock", who })];
-  const before = grants.findLast((grant) => grant.to <= own.from && grant.lane >= 0);
+  // A waiter whose lease expires together with the holder's is first for no time.
+  const before = grants.findLast((grant) => grant.to <= own.from && grant.from < grant.to && grant.lane >= 0);
   const waited = (grant: Grant): boolean =>
     grant.to >= (asks?.at ?? 0) ||
     bands.some((band) => covers(band, grant.to - 1) && band.to >= own.from && [lane, grant.lane].includes(band.lane));

@@ -172,3 +172,16 @@ it("explains an entry that the new leader lacks by its loss, and another entry b
   expect(lost).toMatchObject({ kind: "whyLeaderLacks", lines: { 0: expect.stringMatching(/partition separates n5/) } });
   expect(explain(reader, { about: "entry", id: "n5", index: 1 }, reader.chart.endsAt)?.title.kind).toBe("whyThis");
 });
+
+it("does not deny the renewals that only a replaced primary got", async () => {
+  const { ask } = answersIn(await ScriptedRun.of("run program=redis-token-published; at 1; cut n1 n2 s1; at 9"));
+  const { gist, lines } = ask({ about: "expiry" });
+  expect(gist).toBe("No renewal reached the new primary in time.");
+  expect(lines.at(-1)).toBe("A’s lock expires on the new primary.");
+});
+
+it("passes over a waiter whose lease expired together with the holder's", async () => {
+  const run = await ScriptedRun.of("run; at 1; crash A B; crash n1; at 13");
+  expect(run.view.lab?.held.map(({ client }) => client)).toContain("c3");
+  expect(answersIn(run).ask({ about: "holder" }).gist).toMatch(/^A’s lock expired/);
+});

@@ -72,7 +72,7 @@ export function isUndone(announcedIn: RunState, { spec, view, frozen }: RunState
   return spec !== announcedIn.spec || isBefore(frozen ?? view, announcedIn.view);
 }
 
-/** Whether later events have followed an announcement, or the headline has dropped a sentence that it repeats. */
+/** Whether unannounced events have followed an announcement, or the headline has dropped one of its sentences. */
 export function isSuperseded(text: string, then: Moment, now: Moment): boolean {
   if (scenesBetween(then.view, now.view).some(({ at }) => !isAttended(now, at))) return true;
   const [said, current] = [sentencesOf(text), headlineSentences(now)];
