@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../bus/command.ts";
 import type { Account } from "./account.ts";
 import { COSTS_KEPT, type LeaderChange, type Stall } from "./cost.ts";
-import { causeAt, type ElectionCause } from "./election-cause.ts";
+import { causeAt, type ElectionCause, type Obstacle, type ObstacleKind } from "./election-cause.ts";
 import { covers, type Interval, type SpanKind } from "./spans.ts";
 
 const HOLDER_FAULTS = ["down", "paused", "isolated"] as const;
@@ -69,10 +69,11 @@ export function explainsStall(account: Account, cause: ElectionCause, { from, to
   const isDuring = (at: Micros): boolean => from < at && at < (to ?? Infinity);
   const isNamed = (at: Micros): boolean => cause.obstacles.some((obstacle) => obstacle.at === at);
   const [first] = account.cost.causes.find(({ at, obstacles }) => at >= from && obstacles.length > 0)?.obstacles ?? [];
-  const kinds = cause.obstacles.flatMap(({ kind, because }) => [kind, because?.kind]);
+  const kindsIn = ({ kind, because }: Obstacle): ObstacleKind[] => (because ? [kind, because.kind] : [kind]);
+  const isShared = (kind: ObstacleKind): boolean => cause.obstacles.flatMap(kindsIn).includes(kind);
   return (
     outages(account).every((outage) => !isDuring(outage.from) || isNamed(outage.from)) &&
-    (first === undefined || first.kind === "higher-term" || kinds.includes(first.kind))
+    (first === undefined || first.kind === "higher-term" || kindsIn(first).some(isShared))
   );
 }
 
