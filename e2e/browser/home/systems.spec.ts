@@ -36,7 +36,7 @@ test(
     await pickLock(page, "Fair lock");
     await crashBeforeCopy(page);
     await expect(headline(page)).toContainText("nobody is told OK. The answer waits until a majority has a copy.");
-    await expect(headline(page)).toContainText(/is elected.*no client relies on it/);
+    await expect(headline(page)).toContainText(/n1 crashed\..*no client relies on it/);
     await expect(headline(page)).toContainText("holds the lock");
     await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(1);
 
