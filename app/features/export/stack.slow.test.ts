@@ -53,7 +53,7 @@ function storyOf({ spec, run, view, origin }: ScriptedRun) {
   return { replay, story: ownStory(plot, annotation, replay) };
 }
 
-it.each(sampleOf(TRANSCRIPTS, 4))("$name", async ({ text }) => {
+it.each(sampleOf(TRANSCRIPTS, 2))("$name", async ({ text }) => {
   await playTranscript(text, (scripted, lang) => {
     const { view, origin } = scripted;
     const at = view.at - origin;

@@ -6,9 +6,7 @@ for (const [what, query] of [
   ["as it is", {}],
   ["with large type", { present: "" }],
 ] as const) {
-  test(`nothing overflows at widths from 320 px: ${what}`, { tag: what === "as it is" ? [] : "@long" }, async ({
-    page,
-  }) => {
+  test(`nothing overflows at widths from 320 px: ${what}`, async ({ page }) => {
     await openCluster(page, query);
     for (const width of [900, 500, 320]) {
       await page.setViewportSize({ width, height: 800 });

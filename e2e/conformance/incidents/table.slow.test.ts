@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { misfitsOf, rangesText } from "./figures.ts";
 import { INCIDENTS, simulatedRanges } from "./simulated.ts";
-import { sampleOf } from "../../../scripts/test/sample.ts";
 
 const DOCUMENT = readFileSync(join(import.meta.dirname, "../../../docs/reference/etcd.md"), "utf8");
 /** | incident | 1.0–1.5 s; 54–59 | Lockstep's figures | */
@@ -22,7 +21,7 @@ it("the table has every incident", () => {
   expect(ROWS.map(({ name }) => name)).toEqual(Object.keys(INCIDENTS));
 });
 
-it.each(sampleOf(ROWS, 2))("$name", async ({ name, real, ours }) => {
+it.each(ROWS)("$name", async ({ name, real, ours }) => {
   const ranges = await simulatedRanges(name);
   expect(rangesText(ranges)).toBe(ours);
   for (const figures of real)

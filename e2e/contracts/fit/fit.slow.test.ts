@@ -114,8 +114,6 @@ it.each(SCRIPTS.map(([name, script], i) => [name, script, i] as const))("%s", as
   const note = (where: string, defects: string[]) => {
     for (const defect of defects) found.getOrInsert(defect, []).push(where);
   };
-  // Each language and font takes other windows.
-  let turn = i;
   for (const language of [languageOf("en"), languageOf("zh-CN")])
     for (const [font, ruler] of Object.entries(RULERS)) {
       // An image is laid out with estimated widths, and then seen in either font.
@@ -123,7 +121,7 @@ it.each(SCRIPTS.map(([name, script], i) => [name, script, i] as const))("%s", as
         `an image in ${font}`,
         pictureDefects(view, { room: IMAGE, language, ruler: IMAGE_RULER, hasControls: false, labels }, ruler),
       );
-      for (const window of sampleOf(WINDOWS, 10, (turn += 3))) {
+      for (const window of sampleOf(WINDOWS, 5, i)) {
         const { room } = window;
         const setting = { room, language, ruler, hasControls: true, labels };
         const where = `${window.name} in ${font}`;

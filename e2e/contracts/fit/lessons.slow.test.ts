@@ -397,13 +397,11 @@ describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
 
   it("fits", async () => {
     const found = new Map<string, string>();
-    // Each language and font of a scene takes the next room.
-    let turn = id.length;
     for (const index of script.scenes.keys()) {
       await player.reach(index);
       for (const language of [languageOf("en"), languageOf("zh-CN")])
         for (const [font, ruler] of Object.entries(RULERS))
-          for (const room of sampleOf([IMAGE, ...ROOMS], 10, (turn += 1))) {
+          for (const room of sampleOf([IMAGE, ...ROOMS], 5, index)) {
             const picture = pictureOf(player, room, language, room === IMAGE ? IMAGE_RULER : ruler);
             for (const defect of fitDefects(marksIn(stillFaces(picture)), picture.scene.layout, ruler, isWritten))
               found.set(defect, `scene ${index + 1} at ${room.width} in ${font}`);

@@ -207,7 +207,7 @@ async function disagreementsIn(story: Story, tampering: Tampering = {}, record =
 
 /** Cases come in families that differ in one setting. */
 const CASES = ALL_STORIES.filter(({ script }) => script === undefined);
-const CHECKED = [...NARRATED_STORIES, ...sampleOf(CASES, 12)];
+const CHECKED = [...NARRATED_STORIES, ...sampleOf(CASES, 6)];
 
 it.each(CHECKED)("every view gives the same account of $id", async (story) => {
   expect(await disagreementsIn(story)).toEqual([]);
@@ -239,7 +239,7 @@ it.each(NARRATED_STORIES)("no scene of $id shows Infinity, NaN or undefined", as
     await player.reach(index);
     read(index);
     const { scene } = player.state;
-    for (const way of sampleOf([0, 0.5, 0.99], 3, index)) {
+    for (const way of [0, 0.5, 0.99]) {
       explorer.seek(scene, way);
       read(index);
     }

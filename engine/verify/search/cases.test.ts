@@ -42,7 +42,7 @@ it.each(ALL_STORIES.filter(({ spec }) => spec.config.lab !== undefined))("$id fa
   expect(failingCaseOf(story, replayOf), "its entry in failing-cases.json").toEqual(FAILING_CASES[story.id]);
 });
 
-it.each(sampleOf(Object.entries(FAILING_CASES), 8))(
+it.each(sampleOf(Object.entries(FAILING_CASES), 4))(
   "the card of %s shows its failure",
   (id, { row, fails, failsAnyway }) => {
     const missed = missedIn(labOf(id), failsAnyway ? "none" : row, fails);

@@ -18,7 +18,6 @@ import { currentStep } from "../../picture/model/chain.ts";
 import { chainOf } from "../../picture/systems/etcd/chains.ts";
 import { entryText } from "../../picture/systems/etcd/entry-text.ts";
 import { namingOf } from "../../picture/systems/etcd/naming.ts";
-import { sampleOf } from "../../../../scripts/test/sample.ts";
 
 const idOf = (name: string) => `c${"ABC".indexOf(name) + 1}` as ProcessId;
 let runs = 0;
@@ -168,18 +167,19 @@ it("a crash within a slow step interrupts it before the put commits", async () =
   expect(state().view.status.leader).toMatch(/n[23]/);
 });
 
-const ON_ETCD = DECLARED.filter(({ lock }) => ["etcd", "kubernetes"].includes(lock.system));
-
-it.each(sampleOf(ON_ETCD, 2))("$id has words for its steps", async (program) => {
-  const { pick, step, next, state, log } = await open();
-  await pick(program);
-  for (const name of "ABABABAAAAAABBBB") {
-    const { n } = state().view;
-    const what = next(name, "zh-CN");
-    if (what === null) continue;
-    expect(what).toMatch(/\p{Script=Han}/u);
-    await step(name);
-    expect(state().view.n > n || useStepNote.getState()?.kind === "stuck").toBe(true);
-  }
-  expect(log().length).toBeGreaterThan(1);
-});
+it.each(DECLARED.filter(({ lock }) => ["etcd", "kubernetes"].includes(lock.system)))(
+  "$id has words for its steps",
+  async (program) => {
+    const { pick, step, next, state, log } = await open();
+    await pick(program);
+    for (const name of "ABABABAAAAAABBBB") {
+      const { n } = state().view;
+      const what = next(name, "zh-CN");
+      if (what === null) continue;
+      expect(what).toMatch(/\p{Script=Han}/u);
+      await step(name);
+      expect(state().view.n > n || useStepNote.getState()?.kind === "stuck").toBe(true);
+    }
+    expect(log().length).toBeGreaterThan(1);
+  },
+);
