@@ -71,6 +71,7 @@ export function explainsStall(account: Account, cause: ElectionCause, { from, to
   const [first] = account.cost.causes.find(({ at, obstacles }) => at >= from && obstacles.length > 0)?.obstacles ?? [];
   const kindsIn = ({ kind, because }: Obstacle): ObstacleKind[] => (because ? [kind, because.kind] : [kind]);
   const isShared = (kind: ObstacleKind): boolean => cause.obstacles.flatMap(kindsIn).includes(kind);
+  // A higher term only passes on another member's campaign, so it is no rival cause.
   return (
     outages(account).every((outage) => !isDuring(outage.from) || isNamed(outage.from)) &&
     (first === undefined || first.kind === "higher-term" || kindsIn(first).some(isShared))

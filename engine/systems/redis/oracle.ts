@@ -112,7 +112,7 @@ export class RedisOracle implements Oracle {
       const before = this.#facts.values.get(process);
       if (before !== undefined && this.#decides(process)) this.#recordLoss(before.value, event.why);
       if (process === this.#facts.primary) this.#clearOwner(event.why);
-      // The servers that are down stand in for their lost copies only while no other copy has ended.
+      // A crashed server still counts for the holder (see `onMemoryLost`), but not once its key is deleted elsewhere.
       const { values, down } = this.#facts;
       const isOver = (server: ProcessId, { value }: { readonly value: string }): boolean =>
         server === process || (down.includes(server) && value === before?.value);

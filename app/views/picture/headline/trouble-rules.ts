@@ -57,7 +57,7 @@ export function aftermath({ view, language }: Facts): Headline | null {
   return { title: outcomeText(view, incident, language) || MESSAGES[language.lang].recovered, detail };
 }
 
-/** For a few seconds after a recovery, the last repair or a lost lock, the incident says more than anything else. */
+/** For a few seconds after a recovery, the last repair or a lost lock, the incident replaces routine news. */
 export function freshAftermath(facts: Facts): Headline | null {
   const { view, chain } = facts;
   const incident = chain === null ? incidentOf(view) : null;
