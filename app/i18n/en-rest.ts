@@ -254,6 +254,8 @@ export const enRest = {
   "refusal.no-such-link": "There is no link from {from} to {to}.",
   "refusal.links-already-cut": "These links are already cut.",
   "refusal.nothing-to-mend": "No link is cut.",
+  "refusal.site-down": "No member is running in {site}.",
+  "refusal.site-running": "Nothing is down in {site}.",
   "refusal.disk-too-short": "The disk of {process} holds only {bytes} bytes.",
   "refusal.message-on-connection":
     "This message is on an ordered, reliable connection, so it cannot be held, dropped or duplicated on its own.",

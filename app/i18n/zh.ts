@@ -313,6 +313,8 @@ const zhRaft = {
   "refusal.no-such-link": "{from} 到 {to} 之间没有链路。",
   "refusal.links-already-cut": "这些链路已经切断。",
   "refusal.nothing-to-mend": "没有被切断的链路。",
+  "refusal.site-down": "站点 {site} 没有正在运行的成员。",
+  "refusal.site-running": "站点 {site} 没有宕机的进程。",
   "refusal.disk-too-short": "{process} 的磁盘只有 {bytes} 个字节。",
   "refusal.message-on-connection": "这条消息属于一个连接：连接保持顺序且不丢失，不能单独处理。",
   "refusal.already-present": "{process} 已经在这里。",

@@ -139,6 +139,7 @@ export type CommandRefusal =
   | { readonly rule: "no-such-link"; readonly from: string; readonly to: string }
   | { readonly rule: "links-already-cut" }
   | { readonly rule: "nothing-to-mend" }
+  | { readonly rule: "site-down" | "site-running"; readonly site: string }
   /** The command is malformed: a field is out of range, empty or too long. */
   | { readonly rule: "invalid"; readonly field: string; readonly problem: string };
 

@@ -5,7 +5,8 @@
  * gap, and later segments wait until it is filled. A dropped segment is retransmitted after a timeout. A process that
  * dies resets its connections, but the peer finds out only when the reset reaches it. Until then the connection is
  * half-open, with no time limit (real TCP gives up after about 15 minutes). Opening takes one round trip, and the
- * kernel of a paused process still accepts connections.
+ * kernel of a paused process still accepts connections. A machine without power answers nothing, and resets its old
+ * connections when it is back.
  */
 import { present } from "../base/assert.ts";
 import type { Micros } from "../base/units.ts";
@@ -77,11 +78,14 @@ export interface ConnectionsState {
     readonly toServer: HalfState;
     readonly toClient: HalfState;
   }[];
+  readonly silent: readonly ProcessId[];
 }
 
 export class TcpConnections {
   readonly #transport: SegmentTransport;
   readonly #connections = new Map<ConnectionId, Connection>();
+  /** The machines without power. */
+  #silent = new Set<ProcessId>();
 
   constructor(transport: SegmentTransport) {
     this.#transport = transport;
@@ -120,9 +124,20 @@ export class TcpConnections {
 
   /** Resets all connections of a process that died. */
   resetAllOf(proc: SimProcess): void {
+    if (this.#silent.has(proc.id)) return;
     for (const { id, toServer, toClient } of this.#connections.values()) {
       if (toServer.from === proc || toClient.from === proc) this.#end(id, proc, "reset");
     }
+  }
+
+  /** The machine loses its power, so its kernel no longer answers or resets anything. */
+  silence(proc: SimProcess): void {
+    this.#silent.add(proc.id);
+  }
+
+  /** A real kernel would reset each old connection when the peer next retransmits. Here it does so at once. */
+  onBoot(proc: SimProcess): void {
+    if (this.#silent.delete(proc.id)) this.resetAllOf(proc);
   }
 
   /** Resets this segment's connection from the network, as a proxy or a NAT can. Each end receives a reset. */
@@ -134,6 +149,7 @@ export class TcpConnections {
   }
 
   onArrival(event: Pending): void {
+    if (this.#silent.has(event.target.id)) return this.#transport.ignore(event, "receiver-down");
     const segment = event.body as TcpSegment;
     const connection = this.#connections.get(segment.connection);
     const half =
@@ -268,6 +284,7 @@ export class TcpConnections {
         toServer: save(toServer),
         toClient: save(toClient),
       })),
+      silent: [...this.#silent],
     };
   }
 
@@ -278,6 +295,7 @@ export class TcpConnections {
       to: this.#transport.processOf(saved.to),
       stalled: saved.stalled.map(load),
     });
+    this.#silent = new Set(state.silent);
     for (const { id, toServer, toClient } of state.connections) {
       this.#connections.set(id, { id, toServer: half(toServer), toClient: half(toClient) });
     }

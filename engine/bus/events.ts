@@ -22,8 +22,11 @@ export type SimulatorEvent =
   /** All machines were removed, and a new cluster starts on `machine`. */
   | { readonly type: "founded"; readonly machine: ProcessId }
   | { readonly type: "booted"; readonly bytes: number }
-  /** `lostBytes`: unsynced bytes that the crash discarded. `isExit`: the process ended by itself, after a `stop`. */
-  | { readonly type: "crashed"; readonly lostBytes: number; readonly isExit?: true }
+  /**
+   * `lostBytes`: unsynced bytes that the crash discarded. `isExit`: the process ended by itself, after a `stop`.
+   * `site`: the name of the site with which it was lost.
+   */
+  | { readonly type: "crashed"; readonly lostBytes: number; readonly isExit?: true; readonly site?: string }
   | { readonly type: "panicked"; readonly lostBytes: number; readonly message: string; readonly stack: string }
   | { readonly type: "paused" }
   | { readonly type: "resumed" }

@@ -38,6 +38,7 @@ export class Machines {
 
   boot(proc: SimProcess): void {
     proc.state = "booting";
+    this.#connections.onBoot(proc);
     this.#core.push("boot", proc, null, 0, null, this.#core.cause);
   }
 

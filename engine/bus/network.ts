@@ -8,6 +8,7 @@
 import { type Rng, rngFor, rngFromState, type RngState } from "../base/rng.ts";
 import { type Micros, MS } from "../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId } from "./command.ts";
+import { type Site, siteLatency } from "./sites.ts";
 
 /** TCP's retransmission timeout (RFC 6298's lower bound is 1 s; Linux uses 200 ms). */
 export const RETRANSMIT_AFTER: Micros = 200 * MS;
@@ -16,20 +17,23 @@ export class NetworkLink {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly rng: Rng;
+  /** The latency between the two ends' sites, which no quality can shorten. */
+  readonly #least: Micros;
   quality: LinkQuality;
   cut = false;
   /** The latest scheduled arrival. In-order messages arrive after it. */
   lastArrival: Micros = 0;
 
-  constructor(from: ProcessId, to: ProcessId, quality: LinkQuality, rng: Rng) {
+  constructor({ from, to }: LinkEnds, quality: LinkQuality, rng: Rng, sites: readonly Site[]) {
     this.from = from;
     this.to = to;
     this.quality = quality;
     this.rng = rng;
+    this.#least = siteLatency(sites, { from, to });
   }
 
   latency(): Micros {
-    return this.rng.between(this.quality.latencyMin, this.quality.latencyMax);
+    return Math.max(this.#least, this.rng.between(this.quality.latencyMin, this.quality.latencyMax));
   }
 
   /** When a datagram sent now arrives. */
@@ -57,7 +61,14 @@ export interface NetworkState {
   readonly quality: LinkQuality;
 }
 
+export interface NetworkConfig {
+  readonly seed: number;
+  readonly network: LinkQuality;
+  readonly sites?: readonly Site[];
+}
+
 export class Network {
+  readonly sites: readonly Site[];
   readonly #seed: number;
   readonly #links = new Map<string, NetworkLink>();
   readonly #members: readonly ProcessId[];
@@ -65,13 +76,18 @@ export class Network {
   readonly #clientLinkQuality: LinkQuality;
   #memberLinkQuality: LinkQuality;
 
-  constructor(seed: number, quality: LinkQuality, members: readonly ProcessId[], state: NetworkState | null) {
+  constructor(
+    { seed, network: quality, sites = [] }: NetworkConfig,
+    members: readonly ProcessId[],
+    state: NetworkState | null,
+  ) {
+    this.sites = sites;
     this.#seed = seed;
     this.#members = members;
     this.#clientLinkQuality = quality;
     this.#memberLinkQuality = state?.quality ?? quality;
     for (const link of state?.links ?? []) {
-      const made = new NetworkLink(link.from, link.to, link.quality, rngFromState(link.rng));
+      const made = new NetworkLink(link, link.quality, rngFromState(link.rng), sites);
       made.cut = link.cut;
       made.lastArrival = link.lastArrival;
       this.#links.set(linkKey(link), made);
@@ -83,7 +99,7 @@ export class Network {
     const known = this.#links.get(key);
     if (known !== undefined) return known;
     const quality = this.#joinsMembers({ from, to }) ? this.#memberLinkQuality : this.#clientLinkQuality;
-    const made = new NetworkLink(from, to, quality, rngFor(this.#seed, `link/${key}`));
+    const made = new NetworkLink({ from, to }, quality, rngFor(this.#seed, `link/${key}`), this.sites);
     this.#links.set(key, made);
     return made;
   }

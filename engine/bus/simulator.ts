@@ -11,15 +11,7 @@ import { removeAll } from "../base/lists.ts";
 import { type Rng, rngFor, rngFromState } from "../base/rng.ts";
 import type { Micros } from "../base/units.ts";
 import { ProcessClock, WALL_AT_START } from "./clock.ts";
-import type {
-  Command,
-  CommandRefusal,
-  DiskQuality,
-  LinkQuality,
-  MessageId,
-  ProcessId,
-  RaftSettings,
-} from "./command.ts";
+import type { Command, CommandRefusal, DiskQuality, MessageId, ProcessId, RaftSettings } from "./command.ts";
 import { handlerOf } from "./commands/handlers.ts";
 import type { SimContext } from "./context.ts";
 import { SimCore, type TraceListener } from "./core.ts";
@@ -29,7 +21,7 @@ import { type AsyncHost, describeError, type SyncHost } from "./host.ts";
 import type { Founding } from "./launch.ts";
 import { Launcher } from "./launcher.ts";
 import { Machines, type Stopper, wakeIsDue } from "./machines.ts";
-import { type LinkCondition, Network } from "./network.ts";
+import { type LinkCondition, Network, type NetworkConfig } from "./network.ts";
 import { outOf } from "./out.ts";
 import { applyEffect, type ForwardedCommand, type Out, type ProcessInput, type ProcessSpec } from "./process.ts";
 import {
@@ -48,10 +40,8 @@ import { type MessageState, Traffic, type TrafficState } from "./traffic.ts";
 
 export type { TraceListener, Stopper };
 
-export interface SimulatorConfig {
-  readonly seed: number;
+export interface SimulatorConfig extends NetworkConfig {
   readonly processes: readonly ProcessSpec[];
-  readonly network: LinkQuality;
   readonly disk: DiskQuality;
   readonly settings: RaftSettings;
 }
@@ -84,7 +74,7 @@ export class Simulator {
   /** With `state`, resumes from that snapshot. The caller must restore the running processes on their host. */
   constructor(config: SimulatorConfig, listener: TraceListener | null, state: SimulatorSnapshot | null = null) {
     const members = config.processes.filter(({ kind }) => kind === "member").map(({ id }) => id);
-    const network = new Network(config.seed, config.network, members, state?.network ?? null);
+    const network = new Network(config, members, state?.network ?? null);
     const core = new SimCore(config.settings, listener);
     this.config = config;
     this.#core = core;

@@ -60,7 +60,14 @@ export class ChartPass {
       endsAt: this.live.sim.now,
       violation: this.live.checks.violation,
       detail: this.detailed,
-      lanes: this.#lanes.all.map((lane) => ({ ...lane, name: nameOf(parts, lane.id as ProcessId) })),
+      lanes: this.#lanes.all.map((lane) => ({
+        ...lane,
+        name: nameOf(
+          { ...parts, ...(account.topology && { topology: account.topology }) },
+          lane.id as ProcessId,
+          "title",
+        ),
+      })),
       account,
       ...bands,
       notes: [...this.#notes],

@@ -4,9 +4,11 @@ import { SYSTEM_INFO } from "../systems/all/about.ts";
 import type { LabSetup, SystemInfo } from "../systems/contract/config.ts";
 import { type BadOption, badOption } from "../systems/contract/options.ts";
 import { timerOutOfRange } from "../systems/contract/timers.ts";
+import { membersIn } from "../systems/contract/topology.ts";
 import { backingSystemOf, declarationOf, DECLARED, SYSTEM_BY_PROGRAM } from "./catalog.ts";
 import {
   DEFAULT_PARAMS,
+  DESCRIBED_FIELDS,
   formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
@@ -32,6 +34,9 @@ const SETUP_FIELDS = Object.keys({
   sequenceFrom: true,
   timers: true,
   writer: true,
+  topology: true,
+  latency: true,
+  preVote: true,
 } satisfies Record<keyof LabSetup, true>);
 const CLIENT_FIELDS: readonly (keyof LabClientSpec)[] = ["startAt", "params", "variant", "program", "server"];
 const OPTIONAL_PARAMS: readonly (keyof LockParams)[] = ["twice", "again", "knowsRoot", "trial", "options", "orders"];
@@ -96,10 +101,12 @@ export function checkLab(lab: LabConfig): LabProblem | null {
   const badTimer = lab.setup?.timers && timerOutOfRange(lab.setup.timers);
   if (badTimer) return badTimer;
   const limits = timeLimitsOf(lab);
+  const inSites = lab.setup?.topology ? membersIn(lab.setup.topology.sites) : servers;
   const ranges = { ttl: [1 * MS, limits.ttl], work: [0, limits.work], ...RANGES } as const;
   const bounds: (readonly [string, number, number, number])[] = [
     ["clients", clients.length, 1, lab.source === undefined ? LAB_CLIENTS_MAX : OWN_CLIENTS_MAX],
     ["servers", servers, 1, LAB_SERVERS_MAX],
+    ["servers", servers, inSites, inSites],
     // A user's program that never waits would otherwise stop the clock.
     ["stepTime", stepTime, lab.source === undefined ? 0 : 1, SECOND],
     ["warmUp", warmUp, 0, 60 * SECOND],
@@ -130,8 +137,10 @@ export function assertLab(lab: LabConfig): void {
 
 function unknownFieldOf(lab: LabConfig): UnknownField | null {
   const params = [...Object.keys(DEFAULT_PARAMS), ...OPTIONAL_PARAMS];
-  const { raft, hasWriter }: SystemInfo = SYSTEM_INFO[backingSystemOf(lab.system)];
-  const ofSetup = SETUP_FIELDS.filter((field) => (field !== "timers" || raft) && (field !== "writer" || hasWriter));
+  const { raft, isDescribable }: SystemInfo = SYSTEM_INFO[backingSystemOf(lab.system)];
+  const ofSetup = SETUP_FIELDS.filter(
+    (field) => (field !== "timers" || raft) && (isDescribable || !DESCRIBED_FIELDS.includes(field)),
+  );
   const [first = null] = [
     ...unknownIn("setup", lab.setup, ofSetup),
     ...unknownIn("params", lab.params, params),

@@ -1,23 +1,13 @@
 /** The names that an author gives a run's parts, such as "etcd-2" for n2. They are drawn beside the short names. */
+import { NAME_LENGTH_MAX, type NameProblem, nameProblem } from "../trace/name-problem.ts";
 import { processName } from "../trace/names.ts";
 import { hasFile } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import type { PartLabels } from "./story.ts";
 import { monitorsIn, terminalsIn } from "./views-replay.ts";
 
-/** In UTF-16 code units. The members of typed logs have the same limit. */
-export const PART_LABEL_MAX = 12;
-
-/** Control characters, line breaks, halves of a surrogate pair, and marks that reverse the text around them. */
-const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/u;
-
 /** Stored stories may call a server "S1", as the Raft paper does, so sentinels and terminals reserve no short name. */
 const UNRESERVED = /^[st]\d$/;
-
-export type LabelProblem =
-  | { readonly is: "too-long" | "unprintable" }
-  /** The label is the other part's label, or its short name. */
-  | { readonly is: "repeated" | "short-name"; readonly other: string };
 
 /** The parts that can have a label: servers, sentinels, clients and terminals by their short names, and the resource as `file`. */
 export function labelledParts(replay: Replay): string[] {
@@ -34,30 +24,21 @@ export function labelledParts(replay: Replay): string[] {
   return [...Array.from(ids, processName), ...(lab !== undefined && hasFile(replay) ? ["file"] : [])];
 }
 
-/** Readers would take two labels for the same if only their case, their spacing or their letters' width differs. */
-const folded = (text: string): string => text.normalize("NFKC").trim().replaceAll(/\s+/g, " ").toLowerCase();
-
 /** Why a part cannot have this label beside the others. An empty label stands for none. */
 export function labelProblem(
   part: string,
   label: string,
   labels: PartLabels,
   parts: readonly string[],
-): LabelProblem | null {
-  if (label.length > PART_LABEL_MAX) return { is: "too-long" };
-  if (UNPRINTABLE.test(label)) return { is: "unprintable" };
-  const text = folded(label);
-  if (text === "") return null;
-  const namesake = parts.find((name) => name !== part && !UNRESERVED.test(name) && folded(name) === text);
-  if (namesake !== undefined) return { is: "short-name", other: namesake };
-  const other = Object.keys(labels).find((name) => name !== part && folded(labels[name] ?? "") === text);
-  return other === undefined ? null : { is: "repeated", other };
+): NameProblem | null {
+  const reserved = parts.filter((name) => !UNRESERVED.test(name));
+  return nameProblem(part, label, labels, reserved);
 }
 
 /** What a file should have instead, for the message that refuses it. */
-export function expectedLabel(problem: LabelProblem): string {
+export function expectedLabel(problem: NameProblem): string {
   if ("other" in problem) return `≠ ${problem.is === "repeated" ? "story.labels." : ""}${problem.other}`;
-  return problem.is === "too-long" ? `length ≤ ${PART_LABEL_MAX}` : "printable text";
+  return problem.is === "too-long" ? `length ≤ ${NAME_LENGTH_MAX}` : "printable text";
 }
 
 /** Leaves out the labels that a story file could not have, such as that of a member which joins after the story's end. */

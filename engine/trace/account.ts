@@ -4,9 +4,11 @@
  */
 import type { Micros } from "../base/units.ts";
 import { linkKey, type ProcessId } from "../bus/command.ts";
+import type { Site } from "../bus/sites.ts";
 import type { Cost } from "./cost.ts";
 import type { CounterRead, Hold, LabGoal, Overlap, ResourceWrite } from "./lab-view.ts";
 import { BELIEFS, covers, type Span, type SpanKind } from "./spans.ts";
+import { givenName, type NameForm, type TopologyView } from "./topology.ts";
 import type { RegisterCall, RunScene } from "./view.ts";
 
 /** Each list is in order of time. A live run has the latest part of each, and a replay has all of it. */
@@ -15,6 +17,8 @@ export interface Account {
   readonly subject: LabGoal | "register" | "store";
   readonly servers: readonly ProcessId[];
   readonly clients: readonly { readonly id: ProcessId; readonly name: string }[];
+  /** Present if the user has described the cluster. */
+  readonly topology?: TopologyView;
   readonly spans: readonly Span[];
   /** What the servers granted: locks, registrations and leases. */
   readonly holds: readonly Hold[];
@@ -58,8 +62,23 @@ export function cutsAt(account: Pick<Account, "spans">, at: Micros): Set<string>
   return new Set(spansAt(account, at, "cut").map(({ process: from, other: to = from }) => linkKey({ from, to })));
 }
 
-export function nameIn({ clients }: Pick<Account, "clients">, process: string): string {
-  return clients.find(({ id }) => id === process)?.name ?? process;
+/** A site is lost from its loss until one of its members runs again. */
+export function lostSitesAt(account: Account, at: Micros): Site[] {
+  const down = account.topology ? spansAt(account, at, "down") : [];
+  const isGone = (id: ProcessId): boolean =>
+    !account.servers.includes(id) || down.some(({ process }) => process === id);
+  return (account.topology?.sites ?? []).filter(
+    ({ name, members }) =>
+      members.every(isGone) && down.some(({ site, process }) => site === name && members.includes(process)),
+  );
+}
+
+export function nameIn(
+  { clients, topology }: Pick<Account, "clients" | "topology">,
+  process: string,
+  form: NameForm = "full",
+): string {
+  return givenName(topology, process)?.[form] ?? clients.find(({ id }) => id === process)?.name ?? process;
 }
 
 const TIMES: ReadonlySet<string> = new Set(["at", "from", "to", "expiresAt", "askedAt", "answeredAt"]);
@@ -68,7 +87,7 @@ const TIMES: ReadonlySet<string> = new Set(["at", "from", "to", "expiresAt", "as
 export function onClock(account: Account, origin: Micros, since: Micros): Account {
   const shift = (value: unknown, field = ""): unknown => {
     if (typeof value === "number") return TIMES.has(field) ? value - origin : value;
-    if (typeof value !== "object" || value === null || field === "figures") return value;
+    if (typeof value !== "object" || value === null || field === "figures" || field === "topology") return value;
     if (Array.isArray(value)) return value.map((item) => shift(item));
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, shift(item, name)]));
   };

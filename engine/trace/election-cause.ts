@@ -30,6 +30,8 @@ export interface Obstacle {
   readonly others: readonly ProcessId[];
   /** For `latency`: how long a message took. */
   readonly takes?: Micros;
+  /** For `crash` and `lost-quorum`: the name of the site with which the leader, or all the silent voters, were lost. */
+  readonly site?: string;
   /** For `lost-quorum`: the one obstacle that all silent voters had. For `higher-term`: why that member campaigned. */
   readonly because?: Pick<Obstacle, "kind" | "takes">;
 }

@@ -1,12 +1,13 @@
 /** Describes the faults that the servers have at one moment, each as briefly as it can be said. */
 import type { Micros } from "../base/units.ts";
 import { type LinkEnds, linkKey, type ProcessId } from "../bus/command.ts";
-import { type Account, cutsAt, spansAt } from "./account.ts";
+import { type Account, cutsAt, lostSitesAt, spansAt } from "./account.ts";
 import type { SlowLink } from "./cost.ts";
 import { sidesOf } from "./quorum.ts";
 import { covers } from "./spans.ts";
 
 export type ServerFault =
+  | { readonly is: "site"; readonly site: string }
   | { readonly is: "down" | "paused" | "disk" | "apart" | "deaf" | "unheard"; readonly who: readonly ProcessId[] }
   | { readonly is: "cut" | "one-way"; readonly link: LinkEnds }
   | { readonly is: "cuts"; readonly count: number }
@@ -23,15 +24,21 @@ export function faultsAt(account: Account, at: Micros, members: readonly Process
   const down = inState("down");
   const up = members.filter((id) => !down.includes(id));
   const waiting = up.filter((id) => account.cost.diskWaits.some((wait) => wait.process === id && covers(wait, at)));
+  const lost = lostSitesAt(account, at);
   const ofMembers = [
-    { is: "down", who: down },
+    { is: "down", who: down.filter((id) => !lost.some((site) => site.members.includes(id))) },
     { is: "paused", who: inState("paused") },
     { is: "disk", who: waiting },
   ] as const;
   const slow = account.cost.slowLinks.filter(
     (one) => covers(one, at) && (one.link === null || (up.includes(one.link.from) && up.includes(one.link.to))),
   );
-  return [...ofMembers.filter(({ who }) => who.length > 0), ...cutFaults(up, cutsAt(account, at)), ...linkFaults(slow)];
+  return [
+    ...lost.map(({ name }): ServerFault => ({ is: "site", site: name })),
+    ...ofMembers.filter(({ who }) => who.length > 0),
+    ...cutFaults(up, cutsAt(account, at)),
+    ...linkFaults(slow),
+  ];
 }
 
 function cutFaults(up: readonly ProcessId[], cuts: ReadonlySet<string>): ServerFault[] {

@@ -1,7 +1,9 @@
 /** The quality of each link, in each direction. */
 import type { Micros } from "../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, MEMBERS_MAX, type ProcessId, processIds } from "../bus/command.ts";
+import { overDistance, siteLatency } from "../bus/sites.ts";
 import type { Timing } from "./timing.ts";
+import type { TopologyView } from "./topology.ts";
 
 export interface LinksView {
   /** The quality of clients' links, which a change of the network between members leaves alone. */
@@ -14,6 +16,7 @@ export interface LinkConditions {
   /** The quality of the other links between members. */
   readonly network: LinkQuality;
   readonly links: LinksView;
+  readonly topology: TopologyView;
 }
 
 const MEMBERS: readonly ProcessId[] = processIds("n", MEMBERS_MAX);
@@ -21,8 +24,8 @@ const MEMBERS: readonly ProcessId[] = processIds("n", MEMBERS_MAX);
 export const joinsMembers = ({ from, to }: LinkEnds): boolean => MEMBERS.includes(from) && MEMBERS.includes(to);
 
 /** The quality that a direction has unless it was given its own. */
-export const usualQuality = ({ network, links }: LinkConditions, link: LinkEnds): LinkQuality =>
-  joinsMembers(link) ? network : links.ofClients;
+export const usualQuality = ({ network, links, topology }: LinkConditions, link: LinkEnds): LinkQuality =>
+  overDistance(joinsMembers(link) ? network : links.ofClients, siteLatency(topology.sites, link));
 
 export function qualityOf(view: LinkConditions, link: LinkEnds): LinkQuality {
   const own = view.links.own.find(({ from, to }) => from === link.from && to === link.to);

@@ -50,6 +50,8 @@ export interface SpanContent {
   readonly other?: ProcessId;
   /** The name of a real client's lock, or a value that was read. */
   readonly text?: string;
+  /** For `down`: the name of the site with which the process was lost. */
+  readonly site?: string;
 }
 
 export interface Span extends SpanContent, Interval {

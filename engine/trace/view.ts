@@ -11,6 +11,7 @@ import type { CostView } from "./cost.ts";
 import type { LinksView } from "./links.ts";
 import type { Span } from "./spans.ts";
 import type { Timing } from "./timing.ts";
+import type { TopologyView } from "./topology.ts";
 import type { ProcessLiveness } from "./liveness.ts";
 import type { PartChange, PartChanges, PartsShown, TableChange } from "./part.ts";
 
@@ -277,6 +278,7 @@ export interface SimulationView extends PartsShown {
   readonly cuts: ReadonlySet<string>;
   readonly network: LinkQuality;
   readonly links: LinksView;
+  readonly topology: TopologyView;
   readonly slow: SlowView;
   /** Empty where the servers hold no elections. A machine that was never added has no place. */
   readonly membership: readonly MemberPlace[];
@@ -341,6 +343,7 @@ export interface Delta {
   readonly cuts?: readonly string[];
   readonly network?: LinkQuality;
   readonly links?: LinksView;
+  readonly topology?: TopologyView;
   readonly slow?: SlowView;
   readonly membership?: readonly MemberPlace[];
   readonly turnout?: Turnout | null;

@@ -1,6 +1,7 @@
 /** The author's labels for the servers, the sentinel, the clients and the resource. */
 import { useRef, useState } from "react";
-import { type LabelProblem, labelledParts, labelProblem, PART_LABEL_MAX } from "../../../engine/api/annotate.ts";
+import { labelledParts, labelProblem } from "../../../engine/api/annotate.ts";
+import { NAME_LENGTH_MAX, type NameProblem } from "../../../engine/api/topology.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
@@ -12,26 +13,26 @@ import css from "./names.module.css";
 const MESSAGES = defineMessages({
   en: {
     names: "Names",
-    help: `A label stands beside the short name, and has up to ${PART_LABEL_MAX} characters.`,
+    help: `A label stands beside the short name, and has up to ${NAME_LENGTH_MAX} characters.`,
     resource: "Resource",
     server: (name: string) => `Server ${name}`,
     sentinel: (name: string) => `Sentinel ${name}`,
     terminal: (name: string) => `Terminal ${name}`,
     client: (name: string) => `Client ${name}`,
-    tooLong: (length: number) => `Use at most ${PART_LABEL_MAX} characters. This has ${length}.`,
+    tooLong: (length: number) => `Use at most ${NAME_LENGTH_MAX} characters. This has ${length}.`,
     unprintable: "Remove the control characters.",
     repeated: (other: string) => `${other} has this label. Choose another.`,
     shortName: (other: string) => `This is the short name of another part: ${other}.`,
   },
   zh: {
     names: "名称",
-    help: `标签显示在短名称旁边，最多 ${PART_LABEL_MAX} 个字符。`,
+    help: `标签显示在短名称旁边，最多 ${NAME_LENGTH_MAX} 个字符。`,
     resource: "共享资源",
     server: (name: string) => `服务器 ${name}`,
     sentinel: (name: string) => `哨兵 ${name}`,
     terminal: (name: string) => `终端 ${name}`,
     client: (name: string) => `客户端 ${name}`,
-    tooLong: (length: number) => `最多 ${PART_LABEL_MAX} 个字符，现在有 ${length} 个。`,
+    tooLong: (length: number) => `最多 ${NAME_LENGTH_MAX} 个字符，现在有 ${length} 个。`,
     unprintable: "请删除控制字符。",
     repeated: (other: string) => `这个标签已用于${other}，请换一个。`,
     shortName: (other: string) => `这是另一个部分的短名称：${other}。`,
@@ -55,7 +56,7 @@ export function Names() {
     return replay.servers.some(({ id }) => id === part) ? messages.server(part) : messages.client(part);
   };
   const textOf = (part: string): string => typed?.[part] ?? labels[part] ?? "";
-  const reasonFor = (problem: LabelProblem, text: string): string => {
+  const reasonFor = (problem: NameProblem, text: string): string => {
     if ("other" in problem)
       return problem.is === "repeated" ? messages.repeated(titleOf(problem.other)) : messages.shortName(problem.other);
     return problem.is === "too-long" ? messages.tooLong(text.length) : messages.unprintable;

@@ -12,6 +12,7 @@ import {
   SECOND,
 } from "../../../engine/index.ts";
 import { DECLARED, type LabConfig, labRunConfig, withClients, withProgram } from "../../../engine/api/lock-labs.ts";
+import { membersIn, type Topology } from "../../../engine/systems/contract/topology.ts";
 import type { DebugRequest } from "../../../engine/run/debug-request.ts";
 import { Run } from "../../../engine/run/run.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
@@ -33,6 +34,21 @@ const HOME = storyNamed("lock-queue")!.spec.config.lab!;
 
 const idOf = (name: string) => (/^[A-Z]$/.test(name) ? `c${name.charCodeAt(0) - 64}` : name) as ProcessId;
 
+const HOSTS = ["12-101", "12-102", "47-113", "47-114", "63-25"].map((end) => `ip-10-0-${end}`);
+
+/** `sites=2,2,1` gives the members of each site. `names=a,b,c` replaces the host names. */
+function topologyIn(settings: string): Topology | undefined {
+  const counts = /sites=(\S+)/.exec(settings)?.[1]?.split(",").map(Number);
+  if (counts === undefined) return undefined;
+  const sites = counts.map((members, i) => ({
+    name: ["Frankfurt", "Dublin", "Stockholm"][i]!,
+    members,
+    latencies: [[], [12 * MS], [25 * MS, 31 * MS]][i]!,
+  }));
+  const given = /names=(\S+)/.exec(settings)?.[1]?.split(",") ?? HOSTS;
+  return { sites, names: Array.from({ length: membersIn(sites) }, (_, i) => given[i] ?? `ip-10-0-99-${i}`) };
+}
+
 /** The home page's lab, with changes such as `servers=5`. */
 function labWith(settings: string[]): LabConfig {
   const { program, servers, clients, fenced, deadline, replicas, writer } = Object.fromEntries(
@@ -41,8 +57,16 @@ function labWith(settings: string[]): LabConfig {
   const declared = DECLARED.find(({ id }) => id === program);
   const lab = withClients(declared ? withProgram(HOME, declared) : HOME, Number(clients ?? 3));
   const params = { ...lab.params, replicas: Number(replicas ?? 0), ...(deadline === "off" && { ownDeadline: false }) };
-  const setup = writer === "on" && { setup: { ...lab.setup, writer: true } };
-  return { ...lab, params, servers: Number(servers ?? lab.servers), fenced: fenced === "on", ...setup };
+  const topology = topologyIn(settings.join(" "));
+  const own = { ...(writer === "on" && { writer: true }), ...(topology && { topology }) };
+  const setup = Object.keys(own).length > 0 && { setup: { ...lab.setup, ...own } };
+  return {
+    ...lab,
+    params,
+    servers: topology?.names.length ?? Number(servers ?? lab.servers),
+    fenced: fenced === "on",
+    ...setup,
+  };
 }
 
 function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunConfig): Command[] {
@@ -58,6 +82,8 @@ function commandsFor(verb: string, names: string[], view: Mirror, { disk }: RunC
     return [{ type: "read", ...request, serializable: names[0] === "serializable", immediate: true }];
   if (verb === "jump") return [{ type: "clock", process: ids[0]!, driftPpm: 0, jumpUs: Number(names[1]) * SECOND }];
   if (verb === "transfer") return [{ type: "transfer", to: ids[0]! }];
+  if (verb === "lose-site" || verb === "restore-site")
+    return [{ type: verb, site: view.topology.sites.findIndex(({ name }) => name === names[0]) }];
   if (verb === "heal") return [{ type: "heal" }];
   if (verb === "slow") {
     const latency = Number(names[2]) * MS;
@@ -115,12 +141,19 @@ export class ScriptedRun {
     const lab = labWith(settings.split(" "));
     const isSandbox = settings.startsWith("run etcd");
     const etcd = specOf({ sandbox: "etcd", services: !settings.includes("services=off") }, 7);
-    const members = Number(/members=(\d+)/.exec(settings)?.[1] ?? etcd.config.members);
+    const topology = topologyIn(settings);
+    const members = topology?.names.length ?? Number(/members=(\d+)/.exec(settings)?.[1] ?? etcd.config.members);
     const writer = settings.includes("writer=on") && { etcd: { ...etcd.config.etcd, writer: true } };
     this.spec = isSandbox
       ? {
           ...etcd,
-          config: { ...etcd.config, ...writer, members, clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0) },
+          config: {
+            ...etcd.config,
+            ...writer,
+            ...(topology && { topology }),
+            members,
+            clients: Number(/clients=(\d+)/.exec(settings)?.[1] ?? 0),
+          },
         }
       : { seed: Number(/seed=(\d+)/.exec(settings)?.[1] ?? 1), config: labRunConfig(lab) };
     if (settings.startsWith("run raft")) this.spec = raftSpec(settings);

@@ -10,6 +10,7 @@ import { LINKS } from "./links.ts";
 import { MEMBERS } from "./members.ts";
 import { MESSAGES } from "./messages.ts";
 import { OUTSIDE } from "./outside.ts";
+import { SITES } from "./sites.ts";
 
 export const HANDLERS = {
   ...LIFECYCLE,
@@ -20,6 +21,7 @@ export const HANDLERS = {
   ...MESSAGES,
   ...MEMBERS,
   ...OUTSIDE,
+  ...SITES,
 } as const satisfies Handlers;
 
 export function handlerOf({ type }: Command): CommandHandler<Command> {

@@ -10,6 +10,7 @@ import { LINKS_METADATA } from "./metadata/links.ts";
 import { MEMBERS_METADATA } from "./metadata/members.ts";
 import { MESSAGES_METADATA } from "./metadata/messages.ts";
 import { OUTSIDE_METADATA } from "./metadata/outside.ts";
+import { SITES_METADATA } from "./metadata/sites.ts";
 
 const METADATA = {
   ...LIFECYCLE_METADATA,
@@ -20,6 +21,7 @@ const METADATA = {
   ...MESSAGES_METADATA,
   ...MEMBERS_METADATA,
   ...OUTSIDE_METADATA,
+  ...SITES_METADATA,
 };
 
 type Merged = {

@@ -3,11 +3,15 @@ import { byLengthThenCodeUnits } from "../../base/compare.ts";
 import { type Micros, MS } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality, type ProcessId, type RaftSettings } from "../../bus/command.ts";
 import type { AnyEvent, TraceEvent } from "../../bus/events.ts";
+import { overDistance, siteLatency } from "../../bus/sites.ts";
 import type { EntryId } from "../../raft/types.ts";
-import { startSettings } from "../../systems/contract/cluster.ts";
+import { memberIds, startSettings } from "../../systems/contract/cluster.ts";
 import { type Timing, timingOf } from "../../systems/contract/config.ts";
+import { sitesOf } from "../../systems/contract/topology.ts";
 import { joinsMembers, type LinksView, usualQuality } from "../../trace/links.ts";
 import { sidesOf } from "../../trace/quorum.ts";
+import { memberNames } from "../../trace/short-names.ts";
+import type { TopologyView } from "../../trace/topology.ts";
 import type { MemberView, RecoveryView, SlowView } from "../../trace/view.ts";
 import type { RunConfig } from "../config.ts";
 import type { MemberViews } from "./members.ts";
@@ -19,6 +23,7 @@ export interface ConditionsView {
   readonly cuts: readonly string[];
   readonly network: LinkQuality;
   readonly links: LinksView;
+  readonly topology: TopologyView;
   readonly slow: SlowView;
   readonly recovery: RecoveryView;
   readonly settings: RaftSettings;
@@ -30,11 +35,19 @@ export function startConditions(config: RunConfig): ConditionsView {
     cuts: [],
     network: config.network,
     links: { ofClients: config.network, own: [] },
+    topology: topologyOf(config),
     slow: { disks: [], links: [], syncs: [] },
     recovery: NO_RECOVERY,
     settings: startSettings(config),
     timing: timingOf(config),
   };
+}
+
+function topologyOf(config: RunConfig): TopologyView {
+  const { topology, lab, clients } = config;
+  const given = memberIds(config).map((id, i) => [id, topology?.names[i] ?? ""] as const);
+  const names = memberNames(given.filter(([id, name]) => name !== "" && name !== id));
+  return { names, sites: sitesOf(topology, lab?.clients.length ?? clients) };
 }
 
 export class Conditions {
@@ -133,7 +146,8 @@ export class Conditions {
     if (hasEnded) this.#setSlow({ syncs: syncs.filter((one) => one !== sync) });
   }
 
-  #onLinkChange(traced: TraceEvent, { from, to }: LinkEnds, quality: LinkQuality): void {
+  #onLinkChange(traced: TraceEvent, { from, to }: LinkEnds, given: LinkQuality): void {
+    const quality = overDistance(given, siteLatency(this.view.topology.sites, { from, to }));
     const isOther = (link: LinkEnds): boolean => link.from !== from || link.to !== to;
     this.#setLinks([...this.view.links.own.filter(isOther), { from, to, quality }]);
     const isSlow = !this.view.slow.links.every(isOther);

@@ -208,8 +208,9 @@ it("each direction of a link has the simulator's quality, and a span while it is
     { type: "network", quality: DEFAULT_CONFIG.network },
   ];
   for (const command of commands) {
-    const { network, links } = await play(command, 1);
-    for (const one of run.links()) expect(qualityOf({ network: network!, links: links! }, one)).toEqual(one.quality);
+    const { network, links, topology } = await play(command, 1);
+    for (const one of run.links())
+      expect(qualityOf({ network: network!, links: links!, topology: topology! }, one)).toEqual(one.quality);
   }
   expect((await play()).cost.slowLinks).toMatchObject([
     { link, lossPerMillion: 500_000, from: 5 * SECOND, to: 7 * SECOND },

@@ -149,7 +149,7 @@ export class ElectionCauses {
     const kind = lifeAfter(event);
     if (kind === undefined) return false;
     this.#gaps.set(member, "life", kind, at);
-    if (kind !== null && kind !== "pause") this.#end(member, { kind, at, others: [] });
+    if (kind !== null && kind !== "pause") this.#end(member, { kind, at, others: [], ...this.#siteOf([member]) });
     return kind !== null;
   }
 
@@ -184,7 +184,20 @@ export class ElectionCauses {
     });
     const [first] = reasons;
     const isOne = first !== undefined && reasons.every((gap) => gap?.kind === first.kind);
-    return { kind: "lost-quorum", at, others: silent, ...(isOne && { because: kindOf(first) }) };
+    return {
+      kind: "lost-quorum",
+      at,
+      others: silent,
+      ...(isOne && { because: kindOf(first) }),
+      ...this.#siteOf(silent),
+    };
+  }
+
+  /** A site is a cause only if all these members went down in its loss. */
+  #siteOf(members: readonly ProcessId[]): Pick<Obstacle, "site"> {
+    const sites = new Set(members.map((id) => this.#sources.statuses.faultOf(id)?.site));
+    const [site] = sites;
+    return site !== undefined && sites.size === 1 ? { site } : {};
   }
 
   /** The term may come with a voter's answer, so the member that raised it is its first candidate. */
@@ -268,7 +281,7 @@ export class ElectionCauses {
     const others = voters.filter(kindOfVoter);
     if (2 * others.length <= voters.length) return undefined;
     const [kind, other] = new Set(others.map(kindOfVoter));
-    return { kind: "lost-quorum", at, others, ...(kind && !other && { because: { kind } }) };
+    return { kind: "lost-quorum", at, others, ...(kind && !other && { because: { kind } }), ...this.#siteOf(others) };
   }
 
   #put(

@@ -1,6 +1,7 @@
 /** Turns the running fsyncs and the links' qualities into intervals of the account. */
 import type { Micros } from "../../base/units.ts";
 import { type LinkEnds, linkKey, type LinkQuality } from "../../bus/command.ts";
+import { overDistance, siteLatency } from "../../bus/sites.ts";
 import type { DiskWait, SlowLink } from "../../trace/cost.ts";
 import { networkFaultOf } from "../../trace/links.ts";
 import type { SlowView } from "../../trace/view.ts";
@@ -13,10 +14,10 @@ export function updateDiskWaits(waits: Intervals<DiskWait>, syncs: SlowView["syn
 }
 
 export function updateSlowLinks(spans: Intervals<SlowLink>, view: ConditionsView, at: Micros): void {
-  const { network, links } = view;
-  const usual = links.ofClients;
+  const { network, links, topology } = view;
   const slow = new Map<string, Omit<SlowLink, "id" | "to">>();
   const addIfSlow = (link: LinkEnds | null, { latencyMax, lossPerMillion }: LinkQuality): void => {
+    const usual = overDistance(links.ofClients, link === null ? 0 : siteLatency(topology.sites, link));
     const [isSlow, isLossy] = [latencyMax > usual.latencyMax, lossPerMillion > usual.lossPerMillion];
     if (!isSlow && !isLossy) return;
     // The key has the quality too, so that a change of it begins a new interval.

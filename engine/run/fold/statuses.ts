@@ -54,7 +54,8 @@ export class Statuses {
   /** Call after the event has updated the members and the links. */
   add(traced: TraceEvent): void {
     const { process, event, at, id } = traced;
-    const life = LIFE[event.type];
+    const life =
+      event.type === "crashed" && event.site ? { kind: "down" as const, site: event.site } : LIFE[event.type];
     if (process !== null && life !== undefined) this.#spans.set(process, "life", life, at, id);
     if (process !== null && event.type === "retired")
       for (const slot of ["life", "role", "reach", "rank"]) this.#spans.set(process, slot, null, at, id);

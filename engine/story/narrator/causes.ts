@@ -1,7 +1,7 @@
 /** Words why an election began: in the present for its first step, and in the past for what is said afterwards. */
 import type { ElectionCause, Obstacle, ObstacleKind } from "../../trace/election-cause.ts";
 import type { Localized } from "../story.ts";
-import { be, listed, PAST, roughTime, sentence, type Tense } from "./phrases.ts";
+import { be, listed, type Namer, PAST, roughTime, sentence, siteLost, type Tense } from "./phrases.ts";
 
 interface Parts {
   readonly leader: string;
@@ -52,11 +52,14 @@ const SILENCES: Readonly<Partial<Record<ObstacleKind, Wording>>> = {
   latency: ({ time, tense }) => [`messages ${tense("take", "took")} ${time[0]}`, `消息要走 ${time[1]}`],
 };
 
-function obstacleWords({ kind, others, takes, because }: Obstacle, leader: string, tense: Tense): Localized {
+function obstacleWords(obstacle: Obstacle, leader: string, tense: Tense, name: Namer): Localized {
+  const { kind, others, takes, because, site } = obstacle;
+  const lost = site === undefined ? undefined : siteLost(site, tense);
+  if (kind === "crash" && lost) return [`${lost[0]}, and the leader with it`, `${site} 断电，领导者随之宕机`];
   const time = roughTime(because?.takes ?? takes ?? 0);
-  const parts = { leader, others: listed(others), count: others.length, time, tense };
+  const parts = { leader, others: listed(others.map(name)), count: others.length, time, tense };
   const [en, zh] = OBSTACLES[kind](parts);
-  const reason = because && (kind === "lost-quorum" ? SILENCES : OBSTACLES)[because.kind]?.(parts);
+  const reason = lost ?? (because && (kind === "lost-quorum" ? SILENCES : OBSTACLES)[because.kind]?.(parts));
   if (reason === undefined) return [en, zh];
   return kind === "lost-quorum"
     ? [`${en}: ${reason[0]}`, `${zh}：${reason[1]}`]
@@ -64,15 +67,17 @@ function obstacleWords({ kind, others, takes, because }: Obstacle, leader: strin
 }
 
 /** A clause without a full stop. Null if no cause is certain, and if the candidate was simply told to campaign. */
-export function causeWords({ is, leader, candidate, obstacles }: ElectionCause, tense: Tense): Localized | null {
-  if (leader === null) return null;
+export function causeWords(cause: ElectionCause, tense: Tense, name: Namer): Localized | null {
+  const { is, obstacles } = cause;
+  if (cause.leader === null) return null;
+  const [leader, candidate] = [name(cause.leader), cause.candidate && name(cause.candidate)];
   if (is === "handover")
     return [`${leader} ${tense("hands", "handed")} over to ${candidate}`, `${leader} 把领导权移交给 ${candidate}`];
-  const [first, second] = obstacles.map((obstacle) => obstacleWords(obstacle, leader, tense));
+  const [first, second] = obstacles.map((obstacle) => obstacleWords(obstacle, leader, tense, name));
   return first && second ? [`${first[0]}, then ${second[0]}`, `${first[1]}，随后 ${second[1]}`] : (first ?? null);
 }
 
-export function causeSentence(cause: ElectionCause | undefined): Localized | null {
-  const words = cause && causeWords(cause, PAST);
+export function causeSentence(cause: ElectionCause | undefined, name: Namer): Localized | null {
+  const words = cause && causeWords(cause, PAST, name);
   return words ? sentence(words) : null;
 }

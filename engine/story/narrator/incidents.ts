@@ -4,10 +4,10 @@ import type { LinkEnds, ProcessId } from "../../bus/command.ts";
 import type { ServerFault } from "../../trace/faults.ts";
 import type { HolderFault, Incident, LockOutcome } from "../../trace/incident.ts";
 import type { Localized } from "../story.ts";
-import { be, listed, PAST, PRESENT, roughTime, sentence, type Tense } from "./phrases.ts";
+import { be, listed, type Namer, PAST, PRESENT, roughTime, sentence, siteLost, type Tense } from "./phrases.ts";
 
-function memberFault({ is, who }: Extract<ServerFault, { who: unknown }>, tense: Tense): Localized {
-  const [en, zh] = listed(who);
+function memberFault({ is, who }: Extract<ServerFault, { who: unknown }>, tense: Tense, name: Namer): Localized {
+  const [en, zh] = listed(who.map(name));
   const [are, isOne] = [be(tense, who.length), who.length === 1];
   const [now, then] = [tense("已", "曾"), tense("", "曾")];
   switch (is) {
@@ -29,29 +29,32 @@ function memberFault({ is, who }: Extract<ServerFault, { who: unknown }>, tense:
   }
 }
 
-function messagesAt(where: LinkEnds | ProcessId | null): Localized {
+function messagesAt(where: LinkEnds | ProcessId | null, name: Namer): Localized {
   if (where === null) return ["between members", "成员之间的消息"];
-  if (typeof where === "string") return [`on ${where}’s links`, `${where} 链路上的消息`];
-  return [`from ${where.from} to ${where.to}`, `从 ${where.from} 到 ${where.to} 的消息`];
+  if (typeof where === "string") return [`on ${name(where)}’s links`, `${name(where)} 链路上的消息`];
+  const [from, to] = [name(where.from), name(where.to)];
+  return [`from ${from} to ${to}`, `从 ${from} 到 ${to} 的消息`];
 }
 
-function faultClause(fault: ServerFault, tense: Tense): Localized {
-  if ("who" in fault) return memberFault(fault, tense);
+function faultClause(fault: ServerFault, tense: Tense, name: Namer): Localized {
+  if (fault.is === "site") return siteLost(fault.site, tense);
+  if ("who" in fault) return memberFault(fault, tense, name);
   const then = tense("", "曾");
   if (fault.is === "cuts") return [`${fault.count} links ${be(tense, 2)} cut`, `${fault.count} 条链路${then}被切断`];
   if ("link" in fault) {
-    const { from, to } = fault.link;
+    const [from, to] = [name(fault.link.from), name(fault.link.to)];
     return fault.is === "cut"
       ? [`The link between ${from} and ${to} ${be(tense, 1)} cut`, `${from} 与 ${to} 之间的链路${then}被切断`]
       : [`${to} ${tense("cannot", "could not")} hear ${from}`, `${to} ${then}收不到 ${from} 的消息`];
   }
-  const [[en, zh], time, share] = [messagesAt(fault.where), roughTime(fault.amount), fault.amount / 10_000];
+  const [[en, zh], time, share] = [messagesAt(fault.where, name), roughTime(fault.amount), fault.amount / 10_000];
   return fault.is === "slow"
     ? [`Messages ${en} ${tense("take", "took")} up to ${time[0]}`, `${zh}${then}最多要走 ${time[1]}`]
     : [`Up to ${share}% of messages ${en} ${be(tense, 2)} lost`, `${zh}${then}最多丢失 ${share}%`];
 }
 
-export const faultSentence = (fault: ServerFault, tense: Tense): Localized => sentence(faultClause(fault, tense));
+export const faultSentence = (fault: ServerFault, tense: Tense, name: Namer): Localized =>
+  sentence(faultClause(fault, tense, name));
 
 const times = (count: number): string => (count === 1 ? "once" : count === 2 ? "twice" : `${count} times`);
 
@@ -104,7 +107,7 @@ function lockWords({ is, fault }: LockOutcome, name: string, { stalls }: Inciden
 }
 
 /** One line. Null if the incident has cost nothing so far. */
-export function costLine(incident: Incident, nameOf: (client: ProcessId) => string): Localized | null {
+export function costLine(incident: Incident, nameOf: Namer): Localized | null {
   const { lock, isPartial } = incident;
   const parts = [
     stallWords(incident),

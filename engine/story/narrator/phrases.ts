@@ -1,9 +1,13 @@
 /** The small parts that the narrator's sentences about incidents are made of. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
+import type { ProcessId } from "../../bus/command.ts";
 import type { Localized } from "../story.ts";
 
 /** Chooses between an English verb's present and past. */
 export type Tense = (present: string, past: string) => string;
+
+/** Gives a process the name that readers know it by. */
+export type Namer = (id: ProcessId) => string;
 
 export const PRESENT: Tense = (present) => present;
 export const PAST: Tense = (_, past) => past;
@@ -22,5 +26,10 @@ export function roughTime(time: Micros): Localized {
   const seconds = Number((time / SECOND).toFixed(1));
   return ms < 1_000 ? [`${ms}\u00a0ms`, `${ms}\u00a0ms`] : [`${seconds}\u00a0s`, `${seconds}\u00a0秒`];
 }
+
+export const siteLost = (site: string, tense: Tense): Localized => [
+  `${site} ${be(tense, 1)} lost`,
+  `${site} ${tense("已", "曾")}断电`,
+];
 
 export const sentence = ([en, zh]: Localized): Localized => [`${en}.`, `${zh}。`];

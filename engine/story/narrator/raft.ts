@@ -1,5 +1,5 @@
 /** Elections, failovers, log repair and changes of membership. */
-import { holdAt, spansAt } from "../../trace/account.ts";
+import { holdAt, nameIn, spansAt } from "../../trace/account.ts";
 import { causeAt } from "../../trace/election-cause.ts";
 import type { Localized } from "../story.ts";
 import { causeWords } from "./causes.ts";
@@ -17,7 +17,7 @@ function campaign({ who, at, account, quorum, figures: { rule, waited } }: Narra
     waited === undefined ? ["", ""] : [` after ${waited} ms without a heartbeat`, `${waited} ms 没有收到心跳，`];
   const { needs, all = 1 } = quorum ?? {};
   const cause = rule === "election-timeout" ? causeAt(account.cost.causes, at, who) : undefined;
-  const why = cause && causeWords(cause, PAST);
+  const why = cause && causeWords(cause, PAST, (id) => nameIn(account, id));
   const text = sentences(
     rule === "election-timeout"
       ? [`Its election timer fired${after}.`, `${afterZh}它的选举计时器到期了。`]

@@ -6,24 +6,35 @@ import { etcdAccount, etcdClientName } from "../etcd/account.ts";
 import type { Account } from "../../trace/account.ts";
 import { costIn, NO_COST } from "../../trace/cost.ts";
 import { applyPart, type PartsShown } from "../../trace/part.ts";
+import { givenName, type NameForm, NO_TOPOLOGY } from "../../trace/topology.ts";
 import type { Delta, SimulationView } from "../../trace/view.ts";
 
-type Source = Pick<SimulationView, "members" | "clients" | "spans" | "cost" | "scenes" | keyof PartsShown>;
+type Source = Pick<SimulationView, "members" | "clients" | "spans" | "cost" | "scenes" | "topology" | keyof PartsShown>;
 
-/** The name that the page shows for a process. Numbered clients are named by letters, and the others by their ids. */
-export function nameOf({ etcd, lab }: Pick<PartsShown, "etcd"> & Partial<PartsShown>, id: ProcessId): string {
+/**
+ * The name that the page shows for a process. A member has the name that its user gave it, numbered clients have
+ * letters, and the others have their ids.
+ */
+export function nameOf(
+  { etcd, lab, topology }: Pick<Source, "etcd"> & Partial<Source>,
+  id: ProcessId,
+  form: NameForm = "full",
+): string {
+  const given = givenName(topology, id);
+  if (given !== undefined) return given[form];
   if (id === lab?.resource?.id) return lab.resource.counter ? "counter" : "file";
   const name = etcd === null ? id : etcdClientName(etcd, id);
   return name === id && /^c\d+$/.test(id) ? clientName(id) : name;
 }
 
 export function accountOf(view: Source): Account {
-  const { members, clients, spans, scenes, lab, etcd } = view;
+  const { members, clients, spans, scenes, lab, etcd, topology } = view;
   const store = lab === null && etcd !== null ? etcdAccount(etcd) : null;
   return {
     subject: lab?.goal ?? (etcd === null ? "register" : "store"),
     servers: [...members.keys()].sort(byLengthThenCodeUnits),
     clients: [...clients.keys()].sort(byLengthThenCodeUnits).map((id) => ({ id, name: nameOf(view, id) })),
+    ...(topology.sites.length > 0 && { topology }),
     spans: [...spans.values(), ...(store?.spans ?? [])],
     holds: lab?.held ?? store?.holds ?? [],
     ...(lab?.isHolderUnknown && { isHolderUnknown: true }),
@@ -46,6 +57,7 @@ export function accountIn({
   spans,
   cost,
   scenes = [],
+  topology = NO_TOPOLOGY,
   parts = {},
 }: Delta): PartsShown & { account: Account } {
   const byId = <Item extends { readonly id: unknown }>(items: readonly Item[]): Map<Item["id"], Item> =>
@@ -57,6 +69,6 @@ export function accountIn({
   const lists = { members: byId(members), clients: byId(clients), spans: byId(spans?.changed ?? []), scenes };
   return {
     ...shown,
-    account: accountOf({ ...shown, ...lists, cost: cost ? applyPart(NO_COST, cost, true) : NO_COST }),
+    account: accountOf({ ...shown, ...lists, topology, cost: cost ? applyPart(NO_COST, cost, true) : NO_COST }),
   };
 }

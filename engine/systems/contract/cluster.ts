@@ -6,6 +6,7 @@ import { MEMBERS_MAX, type ProcessId, processIds, type RaftSettings } from "../.
 import type { ProcessSpec } from "../../bus/process.ts";
 import type { SimulatorConfig } from "../../bus/simulator.ts";
 import { type ClusterConfig, timingOf } from "./config.ts";
+import { sitesOf } from "./topology.ts";
 
 /** etcd's defaults (10,000, with 5,000 kept) suit a server. A lower value lets the user see compaction sooner. */
 const SNAPSHOT_ENTRIES = 1_000;
@@ -47,5 +48,7 @@ export function simulatorConfigOf(
   config: ClusterConfig,
   processes: readonly ProcessSpec[],
 ): SimulatorConfig {
-  return { seed, processes, settings: startSettings(config), network: config.network, disk: config.disk };
+  const { network, disk, topology, clients } = config;
+  const sites = topology && { sites: sitesOf(topology, clients) };
+  return { seed, processes, settings: startSettings(config), network, disk, ...sites };
 }

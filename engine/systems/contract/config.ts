@@ -1,11 +1,12 @@
 /** The configuration that a run passes to a system, and the metadata that a system declares. */
-import { MS } from "../../base/units.ts";
+import { type Micros, MS } from "../../base/units.ts";
 import type { InvariantName } from "../../invariants/violation.ts";
 import type { TimerRule } from "../../raft/timer-rule.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../bus/command.ts";
 import type { Timing } from "../../trace/timing.ts";
 import type { OptionSpecs, OptionValues } from "./options.ts";
 import { type FreeTimers, timingOfTimers } from "./timers.ts";
+import type { Topology } from "./topology.ts";
 
 export type { Timing };
 
@@ -30,6 +31,8 @@ export interface ClusterConfig {
   readonly customTiming?: Pick<Timing, "electionSpreadTicks" | "heartbeatTicks">;
   /** Replaces the profile. A lab has them in its `setup`. */
   readonly timers?: FreeTimers;
+  /** For etcd: the members' names and sites. A lab has them in its `setup`. */
+  readonly topology?: Topology;
   /** Default: etcd's. */
   readonly timerRule?: TimerRule;
   readonly preVote: boolean;
@@ -56,6 +59,10 @@ export interface LabSetup {
   readonly options?: OptionValues;
   /** For servers that run Raft. Default: etcd's defaults. */
   readonly timers?: FreeTimers;
+  /** These three are for servers that can be described. Default: no names or sites, 5 ms within a site, and PreVote. */
+  readonly topology?: Topology;
+  readonly latency?: Micros;
+  readonly preVote?: boolean;
 }
 
 /** The servers that a lab asks for. */
@@ -83,8 +90,8 @@ export interface SystemInfo {
   readonly console?: LabConsole;
   /** Set if its servers run Raft. `unchecked` lists the invariants that its trace cannot violate. */
   readonly raft?: { readonly unchecked: readonly InvariantName[] };
-  /** Set if a steady writer can run beside a lock. */
-  readonly hasWriter?: true;
+  /** Set if a user can describe its cluster: names, sites, latency, PreVote and a steady writer beside the lock. */
+  readonly isDescribable?: true;
   /** Set if the first server is a primary that the others replicate, and may therefore lag behind. */
   readonly hasPrimary?: true;
   /** The part of the view from which the whole stack is drawn, and whether that suits a lock that does not say so. */

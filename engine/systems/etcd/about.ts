@@ -50,7 +50,7 @@ export const ABOUT_ETCD = {
   releases: RELEASES,
   compatReleases: COMPAT_RELEASES,
   raft: { unchecked: [] },
-  hasWriter: true,
+  isDescribable: true,
   switches: ["checkpoints"],
   picture: { part: "etcd", suitsAnyLock: true },
 } as const satisfies SystemInfo;

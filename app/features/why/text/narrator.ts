@@ -58,8 +58,10 @@ export class Narrator {
     if ("event" in phrase) return this.event(phrase.event, phrase.kind === "title");
     if (phrase.kind === "overlap") return find(`lock.why.${phrase.why}`) ?? this.strings.says.notGranted({});
     if (phrase.kind === "rule") return this.#describeRule(phrase.note);
-    if (phrase.kind === "cause")
-      return this.strings.sentence(inLang(present(causeWords(phrase.cause, PRESENT), "a cause"), this.#language.lang));
+    if (phrase.kind === "cause") {
+      const words = causeWords(phrase.cause, PRESENT, (id) => this.name(this.#reader.laneOf(id)));
+      return this.strings.sentence(inLang(present(words, "a cause"), this.#language.lang));
+    }
     if (phrase.kind === "breach") return describeViolation(this.#language, phrase.violation);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.strings.says[phrase.kind] as (figures: object) => string)({

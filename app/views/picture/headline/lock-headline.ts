@@ -2,6 +2,7 @@
 import { causeSentence } from "../../../../engine/api/incidents.ts";
 import { type Micros, SECOND } from "../../../../engine/index.ts";
 import { inLang } from "../../../i18n/messages.ts";
+import { namer } from "../../../shared/view/facts.ts";
 import { stallNews } from "../../stage/waits/stalls.ts";
 import type { HeadlineOf } from "./choose.ts";
 import { lockHeadlineWith } from "./lock-order.ts";
@@ -33,7 +34,7 @@ function costUnderLock(facts: LockFacts, rest: () => Headline): Headline | null 
   const { view, language, election } = facts;
   const isResult = event !== undefined && event === election?.title;
   if (isResult && view.at - (election.wonAt ?? 0) < LEASES_EXPLAINED) {
-    const cause = causeSentence(incidentOf(view)?.cause);
+    const cause = causeSentence(incidentOf(view)?.cause, namer(view, "title"));
     return { ...usual, title: inOneLine([cause && inLang(cause, language.lang), usual.title], language) };
   }
   return isResult || (topic === "lock" && stallNews(view, language) === null) ? news : null;

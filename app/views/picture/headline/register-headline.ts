@@ -5,7 +5,7 @@ import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { formatRoughSpan } from "../../../i18n/span.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { accountFor, clusterOf, confPlaceOf } from "../../../shared/view/facts.ts";
+import { accountFor, clusterOf, confPlaceOf, namer } from "../../../shared/view/facts.ts";
 import { describeUncommitted } from "../../stage/raft/uncommitted.ts";
 import { isCommitted } from "../model/chain.ts";
 import { splitVoteOf } from "../systems/raft/split-vote.ts";
@@ -28,7 +28,8 @@ function stallText(view: Mirror, language: Language): string | null {
   if (to === null || Math.max(lastActionAt(view), ...askedAt) > to) return null;
   const change = [...view.cost.leaderChanges.values()].findLast(({ at }) => at >= from);
   const cause = change && causeAt(view.cost.causes.values(), change.at, change.process);
-  const words = cause && explainsStall(accountFor(view), cause, { from, to }) && causeWords(cause, PAST);
+  const words =
+    cause && explainsStall(accountFor(view), cause, { from, to }) && causeWords(cause, PAST, namer(view, "title"));
   const stalled = MESSAGES[language.lang].stalled(formatRoughSpan(language, to - from));
   return words ? `${inLang(words, language.lang)} · ${stalled}` : stalled;
 }

@@ -13,12 +13,12 @@ import {
   roughTime,
   type ServerFault,
 } from "../../../../engine/api/incidents.ts";
-import { isEqual, type Micros, nameIn, type ProcessId } from "../../../../engine/index.ts";
+import { isEqual, type Micros, nameOf, type ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { memoized } from "../../../shared/memoized.ts";
-import { accountFor, livenessOf } from "../../../shared/view/facts.ts";
+import { accountFor, livenessOf, namer } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 
 const MESSAGES = defineMessages({
@@ -55,8 +55,8 @@ type SlowDisk = Mirror["slow"]["disks"][number];
 const slowDisks = (view: Mirror): SlowDisk[] => view.slow.disks.filter(({ id }) => livenessOf(id)(view) === "running");
 
 /** Its waits come and go with the writes, so a slow disk is named by its fsync's time unless it stalls the cluster. */
-const slowDiskSentence = ({ id, takes }: SlowDisk, lang: Lang): string =>
-  MESSAGES[lang].slowDisk(id, inLang(roughTime(takes), lang));
+const slowDiskSentence = ({ id, takes }: SlowDisk, view: Mirror, lang: Lang): string =>
+  MESSAGES[lang].slowDisk(nameOf(view, id, "title"), inLang(roughTime(takes), lang));
 
 /** Empty if no member or link has a fault. */
 export function faultsText(view: Mirror, language: Language): string {
@@ -65,10 +65,10 @@ export function faultsText(view: Mirror, language: Language): string {
   const unstarted = view.membership.filter(({ is, isStarted }) => is === "voter" && !isStarted);
   const sentences = [
     ...faults.flatMap((fault) =>
-      fault.is === "disk" && !isStalled(view) ? [] : inLang(faultSentence(fault, PRESENT), lang),
+      fault.is === "disk" && !isStalled(view) ? [] : inLang(faultSentence(fault, PRESENT, namer(view, "title")), lang),
     ),
-    ...(isStalled(view) ? [] : slowDisks(view)).map((disk) => slowDiskSentence(disk, lang)),
-    ...unstarted.map(({ id }) => MESSAGES[lang].unstarted(id)),
+    ...(isStalled(view) ? [] : slowDisks(view)).map((disk) => slowDiskSentence(disk, view, lang)),
+    ...unstarted.map(({ id }) => MESSAGES[lang].unstarted(nameOf(view, id, "title"))),
   ];
   return inOneLine(sentences.slice(0, FAULTS_NAMED), language);
 }
@@ -90,8 +90,11 @@ function pastFaults(view: Mirror, incident: Incident, { lang }: Language): strin
   const standing = faultsAt(account, view.at, account.servers);
   const sentenceOf = (fault: ServerFault): string => {
     const disk = fault.is === "disk" && fault.who.length === 1 && slowDisks(view).find(({ id }) => id === fault.who[0]);
-    if (disk) return slowDiskSentence(disk, lang);
-    return inLang(faultSentence(fault, standing.some((one) => isEqual(one, fault)) ? PRESENT : PAST), lang);
+    if (disk) return slowDiskSentence(disk, view, lang);
+    return inLang(
+      faultSentence(fault, standing.some((one) => isEqual(one, fault)) ? PRESENT : PAST, namer(view, "title")),
+      lang,
+    );
   };
   return faultsAt(account, at - 1, account.servers)
     .slice(0, FAULTS_NAMED)
@@ -113,11 +116,11 @@ export function outcomeText(view: Mirror, incident: Incident, language: Language
   const change = incident.leaderChanges.at(-1);
   // A later stall has a cause of its own.
   const isLatest = change !== undefined && change.at >= (incident.stalls.at(-1)?.from ?? 0);
-  const cause = isLatest && isWholeCause(view, incident) ? causeSentence(incident.cause) : null;
+  const cause = isLatest && isWholeCause(view, incident) ? causeSentence(incident.cause, namer(view, "title")) : null;
   const result =
     isLatest &&
     change.process === view.status.leader &&
-    (change.before === change.process ? leadsAgain : nowLeads)(change.process);
+    (change.before === change.process ? leadsAgain : nowLeads)(nameOf(view, change.process, "title"));
   const what = cause ? [inLang(cause, language.lang)] : pastFaults(view, incident, language);
   return inOneLine([...what, what.length < FAULTS_NAMED && result], language);
 }
@@ -125,7 +128,7 @@ export function outcomeText(view: Mirror, incident: Incident, language: Language
 /** Null if the latest incident has cost nothing. */
 export function costText(view: Mirror, { lang }: Language): string | null {
   const incident = incidentOf(view);
-  const line = incident && costLine(incident, (client) => nameIn(accountFor(view), client));
+  const line = incident && costLine(incident, namer(view, "title"));
   return line && inLang(line, lang);
 }
 

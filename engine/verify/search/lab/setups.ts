@@ -32,9 +32,10 @@ export interface LabSetupChoice {
   readonly lab: LabConfig;
 }
 
-/** The spec for another lab. It keeps the network and the disks, unless the number of servers differs. */
+/** The spec for another lab. It keeps the network and the disks, unless it has other servers or sites. */
 export function withLab(spec: RunSpec, lab: LabConfig): RunSpec & { readonly config: { readonly lab: LabConfig } } {
-  return { ...spec, config: { ...(lab.servers === spec.config.lab?.servers ? spec.config : labRunConfig(lab)), lab } };
+  const isSame = lab.servers === spec.config.lab?.servers && isEqual(lab.setup?.topology, spec.config.topology);
+  return { ...spec, config: { ...(isSame ? spec.config : labRunConfig(lab)), lab } };
 }
 
 /** The clients that use the lock, as opposed to observers, terminals and the clients of other locks. */

@@ -3,6 +3,7 @@ import { causeAt, causeWords, type ElectionCause, PAST, PRESENT } from "../../..
 import type { ProcessId } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages, inLang } from "../../../../i18n/messages.ts";
+import { namer } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import type { Chain } from "../../model/chain.ts";
 
@@ -26,7 +27,7 @@ export function causeText(chain: Pick<Chain, "legs">, view: Mirror, lang: Lang):
   const cause = causeOf(chain, view);
   if (cause === undefined) return null;
   if (cause.hasLateVotes && cause.is === "silence") return MESSAGES[lang].lateVotes;
-  const words = causeWords(cause, mayBeOver(cause, view) ? PAST : PRESENT);
+  const words = causeWords(cause, mayBeOver(cause, view) ? PAST : PRESENT, namer(view, "short"));
   return words && inLang(words, lang);
 }
 

@@ -1,0 +1,77 @@
+/** Shortens names that users have given, such as host names, so that they fit a drawing and stay apart. */
+import type { ProcessId } from "../bus/command.ts";
+import type { MemberName } from "./topology.ts";
+
+/** The most characters that each form aims at. A last word that is longer stays whole. */
+const LENGTHS = { title: 24, short: 12, disc: 3 };
+
+const SEPARATOR = /[-._:/\s]/;
+/** Each word keeps the separator that precedes it. */
+const wordsIn = (name: string): string[] => name.split(/(?<![-._:/\s])(?=[-._:/\s]+[^-._:/\s])/);
+const bare = (words: readonly string[]): string => words.join("").replace(/^[-._:/\s]+/, "");
+const lengthOf = (text: string): number => Array.from(text).length;
+const areDistinct = (texts: readonly string[]): boolean => new Set(texts).size === texts.length;
+
+/** Drops the last words that all names share, such as a domain. Every name keeps at least one word. */
+function withoutSharedEnd(names: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const isShared = names.length > 1 && names.every((words) => words.length > 1 && words.at(-1) === names[0]?.at(-1));
+  return isShared ? withoutSharedEnd(names.map((words) => words.slice(0, -1))) : names;
+}
+
+/** The number of first words that all names share. */
+function sharedStart(names: readonly (readonly string[])[]): number {
+  const [first = []] = names;
+  return Math.max(
+    0,
+    first.findIndex((word, i) => names.some((words) => words[i] !== word || words.length === i + 1)),
+  );
+}
+
+/**
+ * The wordings of each name, the longest first: the whole name, the name without the end that all share, and then
+ * without more and more of its first words, for as long as it could be no other name.
+ */
+export function wordingsOf(names: readonly string[]): string[][] {
+  const stems = withoutSharedEnd(names.map(wordsIn));
+  return stems.map((words, own) => {
+    const isOwn = (end: string): boolean =>
+      stems.every((other, i) => i === own || !other.some((_, from) => bare(other.slice(from)) === end));
+    const ends = words
+      .map((_, from) => bare(words.slice(from)))
+      .slice(Math.max(1, sharedStart(stems)))
+      .filter(isOwn);
+    return [...new Set([names[own] ?? "", words.join(""), ...ends.map((end) => `…${end}`)])];
+  });
+}
+
+/** A few characters that tell the members apart. Failing that, their numbers do. */
+function monogramsOf(names: readonly string[], ids: readonly ProcessId[]): string[] {
+  const stems = withoutSharedEnd(names.map(wordsIn));
+  const parts = stems.map((words) => {
+    const [own, last] = [Array.from(bare(words.slice(sharedStart(stems)))), bare(words.slice(-1))];
+    const digits = /\d+$/.exec(last)?.[0] ?? "";
+    return [last, digits, own.slice(0, LENGTHS.disc).join(""), `${own[0] ?? ""}${digits}`];
+  });
+  const fit = (texts: readonly string[]): boolean =>
+    areDistinct(texts) && texts.every((text) => text !== "" && lengthOf(text) <= LENGTHS.disc && !SEPARATOR.test(text));
+  const kinds = (parts[0] ?? []).map((_, kind) => parts.map((own) => own[kind] ?? ""));
+  return kinds.find(fit) ?? ids.map((id) => id.slice(1));
+}
+
+/** @param given each named member with its name */
+export function memberNames(given: readonly (readonly [ProcessId, string])[]): Record<string, MemberName> {
+  const names = given.map(([, name]) => name);
+  const wordings = wordingsOf(names);
+  const monograms = monogramsOf(
+    names,
+    given.map(([id]) => id),
+  );
+  return Object.fromEntries(
+    given.map(([id, full], i): [ProcessId, MemberName] => {
+      const own = wordings[i] ?? [];
+      const within = (length: number): string => own.find((text) => lengthOf(text) <= length) ?? own.at(-1) ?? full;
+      const forms = { full, title: within(LENGTHS.title), short: within(LENGTHS.short), disc: monograms[i] ?? id };
+      return [id, { ...forms, wordings: own }];
+    }),
+  );
+}
