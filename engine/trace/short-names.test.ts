@@ -43,6 +43,26 @@ it.each([
     ["1", "2"],
   ],
   [
+    ["etcd-a.eu-west-1.example.com", "etcd-b.eu-north-1.example.com"],
+    ["etcd-a", "etcd-b"],
+    ["a", "b"],
+  ],
+  [
+    ["etcd.fra.example.com", "etcd.dub.example.com"],
+    ["etcd.fra", "etcd.dub"],
+    ["fra", "dub"],
+  ],
+  [
+    ["10.0.12.101", "10.0.47.101"],
+    ["10.0.12.101", "10.0.47.101"],
+    ["1", "2"],
+  ],
+  [
+    ["production-1-eu", "production-2-eu"],
+    ["…1-eu", "…2-eu"],
+    ["1", "2"],
+  ],
+  [
     ["北京一号", "上海一号"],
     ["北京一号", "上海一号"],
     ["北京一", "上海一"],

@@ -12,10 +12,12 @@ const bare = (words: readonly string[]): string => words.join("").replace(/^[-._
 const lengthOf = (text: string): number => Array.from(text).length;
 const areDistinct = (texts: readonly string[]): boolean => new Set(texts).size === texts.length;
 
-/** Drops the last words that all names share, such as a domain. Every name keeps at least one word. */
-function withoutSharedEnd(names: readonly (readonly string[])[]): readonly (readonly string[])[] {
-  const isShared = names.length > 1 && names.every((words) => words.length > 1 && words.at(-1) === names[0]?.at(-1));
-  return isShared ? withoutSharedEnd(names.map((words) => words.slice(0, -1))) : names;
+/** The words of each name, without the domain that the hosts need not be told apart by. An address has no domain. */
+function stemsOf(names: readonly string[]): string[][] {
+  const labels = names.map((name) => (/^[^.]+(?:\.[^.]+)*\.[^.\d][^.]*$/.test(name) ? name.split(".") : [name]));
+  const upTo = (count: number): string[] => labels.map((own) => own.slice(0, count).join("."));
+  const needed = labels.flat().findIndex((_, i) => areDistinct(upTo(i + 1))) + 1;
+  return (needed === 0 ? names : upTo(needed)).map(wordsIn);
 }
 
 /** The number of first words that all names share. */
@@ -28,11 +30,11 @@ function sharedStart(names: readonly (readonly string[])[]): number {
 }
 
 /**
- * The wordings of each name, the longest first: the whole name, the name without the end that all share, and then
+ * The wordings of each name, the longest first: the whole name, the name without its domain, and then
  * without more and more of its first words, for as long as it could be no other name.
  */
 export function wordingsOf(names: readonly string[]): string[][] {
-  const stems = withoutSharedEnd(names.map(wordsIn));
+  const stems = stemsOf(names);
   return stems.map((words, own) => {
     const isOwn = (end: string): boolean =>
       stems.every((other, i) => i === own || !other.some((_, from) => bare(other.slice(from)) === end));
@@ -46,7 +48,7 @@ export function wordingsOf(names: readonly string[]): string[][] {
 
 /** A few characters that tell the members apart. Failing that, their numbers do. */
 function monogramsOf(names: readonly string[], ids: readonly ProcessId[]): string[] {
-  const stems = withoutSharedEnd(names.map(wordsIn));
+  const stems = stemsOf(names);
   const parts = stems.map((words) => {
     const [own, last] = [Array.from(bare(words.slice(sharedStart(stems)))), bare(words.slice(-1))];
     const digits = /\d+$/.exec(last)?.[0] ?? "";

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { isCramped } from "../../views/picture/layouts/lesson/low-rooms.ts";
 import { terminalCounts } from "../../views/picture/layouts/terminals/scene.ts";
+import { layoutOf } from "../../views/picture/scene/layout.ts";
 import { PICTURE_ROOMS, scaleFor } from "./picture-room.ts";
 
 it.each([
@@ -17,7 +18,7 @@ it.each([
     ...[2, 3, 4].map((clients) => ({ members, clients, keys: clients })),
     terminalCounts(members),
   ]);
-  expect(clusters.filter((counts) => isCramped(laidOut, counts))).toEqual([]);
+  expect(clusters.filter((counts) => isCramped(laidOut, counts, layoutOf))).toEqual([]);
 });
 
 it("does not scale a stage that has room, or that has not been measured", () => {

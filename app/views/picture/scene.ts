@@ -11,6 +11,7 @@ import { originsFace, type StoreFace, storeFace } from "./faces/store.ts";
 import { type NumberFace, numberFaces, type TrailFace, trailFace } from "./faces/trail.ts";
 import type { Box } from "./marks/geometry.ts";
 import type { Face } from "./marks/marks.ts";
+import type { Layout } from "./scene/layout.ts";
 import type { Moment } from "./scene/moment.ts";
 import { lockContent, type SceneContent, type SceneOptions } from "./scene-content.ts";
 import { type Trail, trailOf } from "./scene/trail-model.ts";
@@ -25,6 +26,8 @@ export interface RaftFaces {
   readonly logs: readonly LogFace[];
   readonly foot: FootFace | null;
   readonly breaks: readonly BreakFace[];
+  /** The names and latencies on the sites' frames. */
+  readonly sites?: readonly FaultTag[];
   readonly faults: readonly FaultTag[];
 }
 
@@ -35,6 +38,13 @@ export interface Faces {
   readonly clients: ClientsFace | null;
   readonly store: StoreFace | null;
   readonly numbers: readonly NumberFace[];
+}
+
+export type Layers = Omit<Faces, "numbers">;
+
+/** The layout of a described cluster brings the faces of its names and sites, so that other runs do not load them. */
+export interface SitedLayout extends Layout {
+  readonly withSites: (scene: SceneContent, layers: Layers) => Layers;
 }
 
 export interface Scene extends SceneContent {
@@ -75,17 +85,19 @@ export function sceneOf(moment: Moment, lab: LabView, options: SceneOptions, hid
  */
 export function withRaft(
   content: SceneContent,
-  layers: Pick<Faces, "clients" | "store">,
+  given: Pick<Faces, "clients" | "store">,
   solids: readonly Box[],
   adapt = (raft: RaftFaces): RaftFaces => raft,
   trail = trailOf(content),
 ): Scene {
-  const placed = adapt(raftFaces(content, trail));
+  const { layout } = content;
+  const usual = { raft: adapt(raftFaces(content, trail)), ...given };
+  const { raft: placed, ...layers } = "withSites" in layout ? (layout as SitedLayout).withSites(content, usual) : usual;
   // The tags of faults take whatever room the rest has left.
   const raft = { ...placed, faults: faultTags(content, placed, layers, solids) };
   if (trail === null && content.hops.length === 0)
     return { ...content, faces: { raft, ...layers, numbers: [] }, obstacles: [] };
-  const boxes = [...raft.members.map(({ disc }) => disc), ...raft.faults].map(({ box }) => box);
+  const boxes = [...raft.members.map(({ disc }) => disc), ...(raft.sites ?? []), ...raft.faults].map(({ box }) => box);
   const taken = [...solids, ...boxes, ...inkIn([raft, layers])];
   const numbers = trail === null ? [] : numberFaces(content, trail, taken);
   return { ...content, faces: { raft, ...layers, numbers }, obstacles: [...taken, ...numbers.map(({ box }) => box)] };

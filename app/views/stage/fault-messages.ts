@@ -11,6 +11,8 @@ export const FAULT_MESSAGES = defineMessages({
     pause: (name: string) => `Pause ${name}`,
     resume: (name: string) => `Resume ${name}`,
     isolate: (name: string) => `Isolate ${name}`,
+    bringBack: (site: string) => `Bring back ${site}`,
+    bringSiteBack: "Bring back",
     heal: "Heal",
   },
   zh: {
@@ -22,6 +24,8 @@ export const FAULT_MESSAGES = defineMessages({
     pause: (name) => `让 ${name} 停顿`,
     resume: (name) => `恢复 ${name}`,
     isolate: (name) => `隔离 ${name}`,
+    bringBack: (site) => `恢复站点 ${site}`,
+    bringSiteBack: "恢复站点",
     heal: "恢复连通",
   },
 });

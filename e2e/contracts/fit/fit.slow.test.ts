@@ -45,6 +45,10 @@ const MANY = new Set<StateName>([
   "redis-split",
   "redis-five",
   "zookeeper-nine",
+  "sites",
+  "site-lost",
+  "typed-sites",
+  "long-names",
 ]);
 
 /** Keys, values and commands are set in a monospace font, except for a key's name on its card or in a cell. */

@@ -4,9 +4,10 @@ import type { Labels } from "../../../app/shared/link/labels.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { type HeadText, headText } from "../../../app/views/live/stack/frame/head-text.ts";
 import { lockNameOf } from "../../../app/views/live/stack/frame/lock-name.ts";
+import { layoutFor } from "../../../app/views/picture/layouts/sites/layout.ts";
 import { shownHops } from "../../../app/views/picture/model/hops.ts";
 import { incidentOf, isFresh } from "../../../app/views/picture/scene/incident.ts";
-import { layoutOf, type Room } from "../../../app/views/picture/scene/layout.ts";
+import type { Room } from "../../../app/views/picture/scene/layout.ts";
 import { protectedResource } from "../../../app/views/picture/scene/resource.ts";
 import { sceneOf } from "../../../app/views/picture/scene.ts";
 import { countsOf } from "../../../app/views/picture/scene-content.ts";
@@ -52,11 +53,15 @@ export function pictureOf(view: Mirror, { room, language, ruler, hasControls, la
   const moment = { view, model, language, ruler };
   const isUnused = hasControls && view.etcd?.console?.lines.length === 0;
   const isLow = hasControls && isAboutMembers(view);
+  const layOut = layoutFor(view.topology, ruler);
   const sceneOfRun = () => {
-    if (lab) return sceneOf({ ...moment, layout: layoutOf(room, countsOf(view, lab, model, chain)) }, lab, options);
+    if (lab) return sceneOf({ ...moment, layout: layOut(room, countsOf(view, lab, model, chain)) }, lab, options);
     if (view.etcd)
       return terminalSceneOf(
-        { ...moment, layout: terminalLayout(room, view, undefined, { hasFreeColumn: isUnused && !isLow, isLow }) },
+        {
+          ...moment,
+          layout: terminalLayout(room, view, undefined, { hasFreeColumn: isUnused && !isLow, isLow, layOut }),
+        },
         view.etcd,
         options,
       );

@@ -55,7 +55,9 @@ const SILENCES: Readonly<Partial<Record<ObstacleKind, Wording>>> = {
 function obstacleWords(obstacle: Obstacle, leader: string, tense: Tense, name: Namer): Localized {
   const { kind, others, takes, because, site } = obstacle;
   const lost = site === undefined ? undefined : siteLost(site, tense);
-  if (kind === "crash" && lost) return [`${lost[0]}, and the leader with it`, `${site} 断电，领导者随之宕机`];
+  // In the present, it is one of five steps in a row, and the picture marks the leader.
+  if (kind === "crash" && lost)
+    return [lost[0] + tense("", ", and the leader with it"), `${site} 断电${tense("", "，领导者随之宕机")}`];
   const time = roughTime(because?.takes ?? takes ?? 0);
   const parts = { leader, others: listed(others.map(name)), count: others.length, time, tense };
   const [en, zh] = OBSTACLES[kind](parts);

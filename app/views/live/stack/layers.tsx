@@ -9,6 +9,7 @@ import type { FrameProps } from "./frame/headline-row.tsx";
 
 export const RegisterStack = firstPanel(() => import("./register/live-register.tsx"));
 export const TerminalStack = firstPanel(() => import("./terminals/stack.tsx"));
+const WithSites = firstPanel(() => import("./sites/with-sites.tsx"));
 
 /** Each loads with its first run. */
 const STACKS: Readonly<Record<Exclude<PicturedSystem, "etcd">, ComponentType<FrameProps>>> = {
@@ -26,7 +27,9 @@ export interface LayersProps extends FrameProps {
 export function Layers({ typing, EtcdStack, ...props }: LayersProps) {
   const system = useRunState((state) => picturedIn(shownView(state)));
   const hasLock = useRunState((state) => shownView(state).lab !== null);
+  const hasSites = useRunState((state) => shownView(state).topology.sites.length > 0);
   if (system === undefined) return null;
   const Stack = system === "etcd" ? EtcdStack : STACKS[system];
-  return hasLock || system !== "etcd" ? <Stack {...props} /> : <TerminalStack {...props} typing={typing} />;
+  const stack = hasLock || system !== "etcd" ? <Stack {...props} /> : <TerminalStack {...props} typing={typing} />;
+  return hasSites ? <WithSites>{stack}</WithSites> : stack;
 }

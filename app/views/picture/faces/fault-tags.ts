@@ -2,7 +2,7 @@
  * Names each fault that is not a crash where it is: a running fsync at its member, and a bad direction at its link. A
  * learner or a removed member gets a tag too, if nothing else has room to say what it is.
  */
-import { present } from "../../../../engine/index.ts";
+import { nameOf, present } from "../../../../engine/index.ts";
 import { marksIn } from "../marks/face-tree.ts";
 import { along, type Box, centreOf, lengthOf, type Point } from "../marks/geometry.ts";
 import { type Figure, squareAt } from "../marks/marks.ts";
@@ -28,6 +28,7 @@ interface Placed {
   readonly logs: readonly LogFace[];
   readonly breaks: readonly BreakFace[];
   readonly foot: FootFace | null;
+  readonly sites?: readonly Figure[];
 }
 
 /** A tag keeps clear of a link by avoiding squares of this side along it. */
@@ -82,7 +83,7 @@ export function faultTags(scene: SceneContent, raft: Placed, layers: unknown, so
       obstacleAt(point, { ...piece, height: piece.height - 2 }, taken) === undefined;
     const chosen = choices.find(isInPlace);
     if (chosen !== undefined) return put(chosen.piece, chosen.point, "");
-    const named = `${member.id}: ${wordings.at(-1)?.[0]}`;
+    const named = `${nameOf(scene.view, member.id, "short")}: ${wordings.at(-1)?.[0]}`;
     return putNear(syncBar(scene, sync, [named, named]), laneAt(layout, lane).disc, "");
   });
   const tags = ofLinks.map((tag) => {
@@ -90,7 +91,11 @@ export function faultTags(scene: SceneContent, raft: Placed, layers: unknown, so
     return putNear(piece, wantedFor(scene, tag, piece), tag.label);
   });
   const roles = unnamed.map((member) =>
-    putNear(rolePiece(ruler, `${member.id}: ${member.role}`), laneAt(layout, members.indexOf(member)).disc, ""),
+    putNear(
+      rolePiece(ruler, `${nameOf(scene.view, member.id, "short")}: ${member.role}`),
+      laneAt(layout, members.indexOf(member)).disc,
+      "",
+    ),
   );
   return [...bars, ...tags, ...roles];
 }
@@ -113,6 +118,7 @@ function obstaclesIn(raft: Placed): Box[] {
   return [
     ...raft.members.flatMap(({ disc, badge: term }) => (term.marks.length > 0 ? [disc.box, term.box] : disc.box)),
     ...ofNotes,
+    ...(raft.sites ?? []).map(({ box }) => box),
     ...raft.breaks.map(({ box }) => box),
     ...raft.logs.flatMap(({ cells }) => cells.map(({ box }) => box)),
     ...[raft.foot?.help, raft.foot?.older, raft.foot?.turnout].flatMap((one) => one?.box ?? []),

@@ -1,5 +1,5 @@
 /** A member: its role on its disc, and its term and one note beside it. */
-import type { ProcessId } from "../../../../engine/index.ts";
+import { nameOf, type ProcessId } from "../../../../engine/index.ts";
 import { STORY_MESSAGES } from "../../stage/words/messages.ts";
 import type { MemberContent, Tone } from "../model/content.ts";
 import { clamp, type Point } from "../marks/geometry.ts";
@@ -75,14 +75,16 @@ const TERMS: Readonly<
   coin: { y: 0, size: 13, height: BADGE_SIDE, padding: [0.15, 0.15] },
   small: { y: -13, size: 13, height: BADGE_SIDE, padding: [0.4, 0.4] },
   large: { y: -18, size: 15, height: 27.2, padding: [0.55, 0.4] },
+  named: { y: 10, size: 13, height: 19, padding: [0.3, 0.3] },
 };
 
-/** `x` counts from the slot's start, and `y` from the disc's centre. */
+/** `x` counts from the slot's start, or under a name from its end, and `y` from the disc's centre. */
 const NOTES: Readonly<Record<SlotKind, Point & { size: number }>> = {
   edge: { x: 6, y: -14, size: 13 },
   coin: { x: 34, y: 0, size: 13 },
   small: { x: 0, y: 13, size: 13 },
   large: { x: 0, y: 18, size: 14 },
+  named: { x: 0, y: 10, size: 13 },
 };
 
 export function memberFace(scene: SceneContent, member: MemberContent, lane: number): MemberFace {
@@ -96,7 +98,9 @@ export function memberFace(scene: SceneContent, member: MemberContent, lane: num
     marks: [],
     disc: discFace(scene, member, lane),
     badge: termFace(scene, member, lane),
-    note: { marks: hasTally ? ballotsOf(scene, member, lane) : noteOf(scene, member, lane, hasRow) },
+    note: {
+      marks: hasTally ? ballotsOf(scene, member, lane) : noteOf(scene, member, lane, hasRow || slotKind === "named"),
+    },
   };
 }
 
@@ -162,12 +166,16 @@ function discFace(scene: SceneContent, member: MemberContent, lane: number): Dis
     track: "line",
   };
 
+  const name = nameOf(view, id, "disc");
   const hasRole = hasRoleOnDisc(scene, role);
   const nameType: Type = { size: hasRole ? radius * 0.6 : clamp(radius * 0.7, 13, 22), weight: 700 };
   const roleType = ruler.shrink(role, { size: 14, weight: 500 }, ROLE_ROOM * radius);
   const names = column(
     0,
-    words(ruler, id, nameType, own.name, { leading: 1.05, isStruck: look === "removed" }),
+    words(ruler, name, ruler.shrink(name, nameType, 1.6 * radius), own.name, {
+      leading: 1.05,
+      isStruck: look === "removed",
+    }),
     hasRole && words(ruler, role, roleType, own.role, { leading: 1.05 }),
   );
 
@@ -219,7 +227,12 @@ function termPlaceOf({ layout, hasControls }: SceneContent, lane: number, needed
   if (slotKind === "coin")
     return { at: { x: slot.x - 2, y: disc.y + y }, anchor: "start", isShort: true, hasHandle: false };
   const hasHandle = hasControls && needed + HANDLE_ROOM <= slot.width;
-  return { at: { x: slot.x, y: disc.y + y }, anchor: "start", isShort: false, hasHandle };
+  return {
+    at: { x: slot.x, y: disc.y + y },
+    anchor: "start",
+    isShort: slotKind === "named" && needed > slot.width,
+    hasHandle,
+  };
 }
 
 /** A click on the disc crashes the member, so its term is the handle of its panel. Without a term, that is a sign. */
@@ -269,7 +282,7 @@ function ballotsOf({ layout }: SceneContent, { tally }: MemberContent, lane: num
 export function noteStart(layout: Layout, lane: number): Point {
   const { disc, slot } = laneAt(layout, lane);
   const { x, y } = NOTES[layout.slotKind];
-  return { x: slot.x + x, y: disc.y + y };
+  return { x: slot.x + (layout.slotKind === "named" ? slot.width : x), y: disc.y + y };
 }
 
 function noteOf(scene: SceneContent, member: MemberContent, lane: number, hasRow: boolean): readonly Mark[] {

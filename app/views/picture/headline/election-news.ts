@@ -3,7 +3,7 @@ import { type Micros, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { clusterOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
+import { clusterOf, everLed, livenessOf, namer } from "../../../shared/view/facts.ts";
 import { hasChangedLeader } from "../systems/raft/choose-chain.ts";
 import { splitVoteOf } from "../systems/raft/split-vote.ts";
 import type { Chain } from "../model/chain.ts";
@@ -75,11 +75,12 @@ function challengeNews(view: Mirror, language: Language, chain: Chain | null): E
   const candidate = chain?.kind === "election" ? chain.legs[0]?.from : undefined;
   if (chain === null || candidate === undefined || candidate === view.status.leader) return null;
   const { handover, handoverStalls, election } = MESSAGES[language.lang];
+  const name = namer(view, "title");
   const leader = isHandover(chain.legs) ? causeOf(chain, view)?.leader : null;
-  if (leader) return { title: handover(leader, candidate), detail: handoverStalls, wonAt: null };
+  if (leader) return { title: handover(name(leader), name(candidate)), detail: handoverStalls, wonAt: null };
   const isOpen = view.candidacies.some((one) => one.candidate === candidate && one.outcome === "open");
   if (view.status.leader === null || !isOpen) return null;
-  return { title: election(candidate), detail: diskNews(view, language)?.detail ?? "", wonAt: null };
+  return { title: election(name(candidate)), detail: diskNews(view, language)?.detail ?? "", wonAt: null };
 }
 
 /** Null on other systems than etcd, and until the first leader is gone. */
@@ -88,6 +89,7 @@ export function electionNews(view: Mirror, language: Language, chain: Chain | nu
   const all = MESSAGES[language.lang];
   const messages = view.etcd.leases.size === 0 ? { ...all, ...all.withoutLeases } : all;
   const { status } = headline(clusterOf(view));
+  const name = namer(view, "title");
   const challenge = challengeNews(view, language, chain);
   if (challenge !== null) return challenge;
   if (status.is === "leads") {
@@ -95,7 +97,7 @@ export function electionNews(view: Mirror, language: Language, chain: Chain | nu
     const wonAt = wins.findLast(({ term }) => term === status.term)?.to ?? null;
     if (!hasChangedLeader(view) || wonAt === null) return null;
     const detail = view.violation === null ? messages.restarted : messages.restartedOnly;
-    return { title: messages.elected(status.leader, status.term), detail, wonAt };
+    return { title: messages.elected(name(status.leader), status.term), detail, wonAt };
   }
   const { stuck } = messages;
   const isStranded = status.is === "leaderPaused" && !view.status.hasQuorum;
@@ -112,10 +114,14 @@ export function electionNews(view: Mirror, language: Language, chain: Chain | nu
   // A member that was cut off may have campaigned all along. The steps then still wait for a timer.
   const awaitsTimer = chain?.kind === "election" && chain.legs.length === 0;
   if (first !== undefined && !awaitsTimer)
-    return { title: open.length > 1 ? messages.elections : messages.election(first.candidate), detail, wonAt: null };
-  if (status.is === "alone") return { title: messages.alone(status.leader), detail: stuck, wonAt: null };
+    return {
+      title: open.length > 1 ? messages.elections : messages.election(name(first.candidate)),
+      detail,
+      wonAt: null,
+    };
+  if (status.is === "alone") return { title: messages.alone(name(status.leader)), detail: stuck, wonAt: null };
   return {
-    title: status.is === "leaderPaused" ? messages.paused(status.leader) : messages.noLeader,
+    title: status.is === "leaderPaused" ? messages.paused(name(status.leader)) : messages.noLeader,
     detail,
     wonAt: null,
   };

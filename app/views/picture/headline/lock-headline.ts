@@ -1,8 +1,8 @@
 /** The headline of a run with lock clients, with its rules for the faults of etcd's members. */
 import { causeSentence } from "../../../../engine/api/incidents.ts";
-import { type Micros, SECOND } from "../../../../engine/index.ts";
+import { lostSitesAt, type Micros, SECOND } from "../../../../engine/index.ts";
 import { inLang } from "../../../i18n/messages.ts";
-import { namer } from "../../../shared/view/facts.ts";
+import { accountFor, namer } from "../../../shared/view/facts.ts";
 import { stallNews } from "../../stage/waits/stalls.ts";
 import type { HeadlineOf } from "./choose.ts";
 import { lockHeadlineWith } from "./lock-order.ts";
@@ -42,9 +42,13 @@ function costUnderLock(facts: LockFacts, rest: () => Headline): Headline | null 
 
 /** A lock's usual state keeps the title, and the fault stands under it. */
 function faultUnderLock(facts: LockFacts, rest: () => Headline): Headline | null {
-  const detail = facts.chain === null ? riskText(facts) : "";
+  const { view, language, chain } = facts;
+  const detail = chain === null ? riskText(facts) : "";
   const usual = detail === "" ? null : rest();
-  return usual?.isRunOn ? { ...usual, ...stated(usual, facts.language.lang), isRunOn: false, detail } : null;
+  if (usual?.isRunOn) return { ...usual, ...stated(usual, language.lang), isRunOn: false, detail };
+  // A holder that was lost with its site would otherwise seem to have crashed by itself.
+  const isOfSite = usual?.topic === "lock" && lostSitesAt(accountFor(view), view.at).length > 0;
+  return isOfSite && stallNews(view, language) === null ? { ...usual, detail } : null;
 }
 
 export const lockHeadline: HeadlineOf = lockHeadlineWith([

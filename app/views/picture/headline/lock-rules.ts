@@ -4,7 +4,7 @@ import { defineMessages } from "../../../i18n/messages.ts";
 import { entryOf } from "../systems/etcd/write-chain.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
 import { majorityText, stallNews } from "../../stage/waits/stalls.ts";
-import { lacksQuorum } from "../../../shared/view/facts.ts";
+import { lacksQuorum, namer } from "../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { queueNews, setbackNews } from "../../stage/waits/setbacks.ts";
 import { hasLock } from "../../stage/lock/card-model.ts";
@@ -95,7 +95,10 @@ export function twoLeaders({ view, language, chain }: LockFacts): Headline | nul
   const messages = MESSAGES[language.lang];
   const { leader } = view.status;
   const deposed = [...view.members.values()].find((member) => member.role === "leader" && lacksQuorum(view, member));
-  return leader && deposed ? { title: messages.twoLeaders(leader), detail: messages.deposed(deposed.id) } : null;
+  const name = namer(view, "title");
+  return leader && deposed
+    ? { title: messages.twoLeaders(name(leader)), detail: messages.deposed(name(deposed.id)) }
+    : null;
 }
 
 export function catchingUpUnderLock(facts: LockFacts): Headline | null {

@@ -1,5 +1,5 @@
 /** The headline's rules that concern the steps under it, in any run on etcd. */
-import type { ProcessId } from "../../../../engine/index.ts";
+import { nameOf, type ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { type Chain, currentStep, isCommitted, ofKind, wakingLegs } from "../model/chain.ts";
 import { requestOf } from "../systems/etcd/write-chain.ts";
@@ -20,11 +20,12 @@ const MESSAGES = defineMessages({
 
 export const isStuck = (chain: Chain | null): boolean => chain !== null && currentStep(chain)?.state === "stuck";
 
-export function catchingUp({ language, chain }: Facts): Headline | null {
+export function catchingUp({ view, language, chain }: Facts): Headline | null {
   const follower = chain?.kind === "catch-up" ? chain.legs[0]?.to : undefined;
   if (follower === undefined) return null;
   const { catchesUp, wasBehind } = MESSAGES[language.lang];
-  return { title: catchesUp(follower), detail: wasBehind(follower) };
+  const name = nameOf(view, follower, "title");
+  return { title: catchesUp(name), detail: wasBehind(name) };
 }
 
 /** Whether a fault holds the steps up, or has ended them. */

@@ -9,7 +9,7 @@ import {
   STEADY_WRITER,
 } from "../../../../engine/index.ts";
 import { isAboutStore } from "../../../../engine/api/narrator.ts";
-import { accountFor, confOf, everLed, livenessOf } from "../../../shared/view/facts.ts";
+import { accountFor, confOf, everLed, livenessOf, namer } from "../../../shared/view/facts.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { RESULT_SHOWN } from "./election-news.ts";
 import { stallNews } from "../../stage/waits/stalls.ts";
@@ -117,7 +117,7 @@ export function refusedMember({ view, etcd, language: { lang, list } }: StoreFac
   const down = confOf(view).voters.filter((id) => isDown(livenessOf(id)(view)));
   return {
     title: messages.addRefused,
-    detail: down.length === 0 ? messages.unsettled : messages.removeFirst(list(down)),
+    detail: down.length === 0 ? messages.unsettled : messages.removeFirst(list(down.map(namer(view, "title")))),
   };
 }
 

@@ -64,5 +64,6 @@ function aboutRequest({ view, language }: StoreFacts, chain: Chain, request: Req
   // The steps go on under a new leader, although nothing is sent again.
   if (step !== undefined && request.sentAt < view.status.since)
     return { title: messages.unanswered(who, what), detail };
-  return { title: (step === undefined ? messages.answered : messages.sends)(who, what, request.member), detail };
+  const member = nameOf(view, request.member, "title");
+  return { title: (step === undefined ? messages.answered : messages.sends)(who, what, member), detail };
 }

@@ -103,5 +103,9 @@ export function pastIncident(facts: StoreFacts): Headline | null {
 
 export function healthyCluster({ view, language: { lang } }: StoreFacts): Headline {
   const { healthy, tolerates } = MESSAGES[lang];
-  return { title: healthy(leaderId(view) ?? ""), detail: tolerates(Math.ceil(confOf(view).voters.length / 2) - 1) };
+  const leader = leaderId(view);
+  return {
+    title: healthy(leader ? nameOf(view, leader, "title") : ""),
+    detail: tolerates(Math.ceil(confOf(view).voters.length / 2) - 1),
+  };
 }

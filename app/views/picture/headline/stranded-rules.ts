@@ -1,5 +1,5 @@
 /** The headline of a write that only the leader had when it was cut off. A store with a quorum has promised nothing yet. */
-import { type Micros, SECOND, tablesOf } from "../../../../engine/index.ts";
+import { type Micros, nameOf, SECOND, tablesOf } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { lastActionAt } from "../../../shared/view/last-action.ts";
 import { ofKind } from "../model/chain.ts";
@@ -28,16 +28,17 @@ export function strandedWrite({ view, language, chain, summary }: LockFacts): He
   const leader = chain && isCutOff(chain, view) ? ofKind(chain.legs, "copy")[0]?.from : undefined;
   if (leader === undefined || summary.verdict.is === "overlap") return null;
   const { title, reason } = MESSAGES[language.lang];
-  return { title: title(leader), detail: reason, isReason: true };
+  return { title: title(nameOf(view, leader, "title")), detail: reason, isReason: true };
 }
 
 /** Once the next leader is elected, the outcome stands under any title that has no more urgent detail. */
 export function harmlessLoss(facts: LockFacts, rest: () => Headline): Headline | null {
   const { view, language, chain } = facts;
-  const { strandedAt, from = "", entry = "" } = legsOf(view).findLast((leg) => leg.strandedAt !== undefined) ?? {};
-  if (strandedAt === undefined || view.at >= strandedAt + OUTCOME_SHOWN || lastActionAt(view) > strandedAt) return null;
+  const { strandedAt, from, entry = "" } = legsOf(view).findLast((leg) => leg.strandedAt !== undefined) ?? {};
+  if (!from || strandedAt === undefined || view.at >= strandedAt + OUTCOME_SHOWN || lastActionAt(view) > strandedAt)
+    return null;
   const lost = tablesOf(view)?.entries?.get(entry);
   if (lost?.stage !== "lost" || !isStillNews(facts, view.status.since, lost.owner)) return null;
-  const detail = MESSAGES[language.lang].harmless(from);
+  const detail = MESSAGES[language.lang].harmless(nameOf(view, from, "title"));
   return { ...rest(), detail, isRunOn: false, isReason: isOfElection(chain) };
 }

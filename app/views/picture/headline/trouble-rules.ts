@@ -1,5 +1,6 @@
 /** The headline's rules for a fault of etcd's members, its consequence and its cost. */
 import { INCIDENT_PAUSE } from "../../../../engine/api/incidents.ts";
+import { nameOf } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { confOf } from "../../../shared/view/facts.ts";
@@ -43,7 +44,7 @@ export function stallUnderLeader({ view, language, election }: Facts): Headline 
   const faults = faultsText(view, language);
   // A handover and a new leader's first entry stall writes too, and have their own words.
   if (faults === "" || (!silent && election !== null && view.at - election.wonAt < view.timing.tick)) return null;
-  const title = silent ? silentLeader(silent.id) : stallText(view, language);
+  const title = silent ? silentLeader(nameOf(view, silent.id, "title")) : stallText(view, language);
   return { title, detail: costText(view, language) ?? "" };
 }
 

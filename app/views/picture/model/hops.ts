@@ -6,6 +6,7 @@ import {
   type LegKind,
   type Micros,
   type ProcessId,
+  STEADY_WRITER,
   tablesOf,
 } from "../../../../engine/index.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -105,11 +106,12 @@ export function hopsOf(view: Mirror): Hop[] {
 }
 
 /**
- * A message that has stopped is shown only with its cause.
+ * A message that has stopped is shown only with its cause. Those of the steady writer would bury the logs.
  * @param travels false at normal speed, where a message crosses within a frame and only its trail can be seen
  */
 export function shownHops(view: Mirror, chain: number | undefined, travels: boolean): Hop[] {
+  const routine = new Set(legsOf(view).flatMap((leg) => (leg.from === STEADY_WRITER ? leg.chain : [])));
   return hopsOf(view).filter(({ stop, chain: id }) =>
-    stop !== undefined && stop.at <= view.at ? id === chain : travels,
+    stop !== undefined && stop.at <= view.at ? id === chain : travels && !routine.has(id),
   );
 }

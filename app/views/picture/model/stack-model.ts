@@ -75,7 +75,8 @@ export interface StackModel {
   /** The cause that is being explained, and its steps in words. */
   readonly chain: Chain | null;
   readonly steps: readonly StepModel[];
-  readonly nameOf: (client: ProcessId) => string;
+  /** The short name of a client. On etcd, that of a member too. */
+  readonly nameOf: (id: ProcessId) => string;
   /** @param legs those of the hop's cause */
   readonly tokenOf: (hop: Hop, legs: readonly Leg[]) => TokenWords;
   /** A token follows the link of its message, so it can stand for that message while the run is paused. */

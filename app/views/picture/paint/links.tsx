@@ -132,7 +132,8 @@ export function Breaks({ scene, controls }: PictureProps) {
 
 /** The tags of slow disks and bad links. They lie over the messages of a paused run. */
 export function Faults({ scene }: PictureProps) {
-  return scene.faces.raft.faults.map(({ box, marks, label }) => (
+  const { sites = [], faults } = scene.faces.raft;
+  return [...sites, ...faults].map(({ box, marks, label }) => (
     <div key={label || `${box.x} ${box.y}`} className={css["fault"]} style={boxStyle(box)} data-fault-tag="">
       <span className="sr-only">{label}</span>
       <span aria-hidden>

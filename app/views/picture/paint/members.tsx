@@ -1,5 +1,6 @@
 /** The members: each heads a lane, with its role on its disc and its term beside it. */
 import { type ComponentProps, type KeyboardEvent, type MouseEvent, useState } from "react";
+import { nameOf } from "../../../../engine/index.ts";
 import { isMenuKey } from "../../../shared/ui/menu-key.ts";
 import { useLongPress } from "../../../shared/ui/use-long-press.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
@@ -117,7 +118,7 @@ function Term({ scene, controls, member: { id, badge } }: MemberProps) {
   const opener: ComponentProps<"button"> = {
     disabled: controls === undefined,
     tabIndex: -1,
-    "aria-label": controls && [label, controls.menuLabel(id)].filter(Boolean).join(". "),
+    "aria-label": controls && [label, controls.menuLabel(nameOf(scene.view, id))].filter(Boolean).join(". "),
     "aria-haspopup": "menu",
     onClick: (event) => controls?.open(id, openingOf(event)),
   };

@@ -1,6 +1,7 @@
 /** What each client's card says: one sentence, its token, its fault, and a stamp while somebody's belief is wrong. */
 import { clientName, isDown, type LabClientView, type LabView, linked, SECOND } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
+import { namer } from "../../../shared/view/facts.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { type ClientRow, clientRows, hasLock, isObserver, watchesOrphan } from "../../stage/lock/card-model.ts";
 import type { Belief } from "../../stage/lock/model.ts";
@@ -93,9 +94,10 @@ function faultOf(view: Mirror, lanes: Lanes, { id, liveness }: LabClientView, la
   const hasWayIn = reached.length === view.members.size || reached.some((member) => lanes.canServe(member.id));
   const lost = lostMember(view, id);
   const paused = pausedServer(view, id);
+  const name = namer(view, "short");
   if (hasWayIn && paused !== undefined) return messages.serverPaused(paused);
-  if (hasWayIn) return lost === undefined ? null : messages.disconnected(lost);
-  const up = reached.flatMap((member) => (isDown(member.liveness) ? [] : member.id));
+  if (hasWayIn) return lost === undefined ? null : messages.disconnected(name(lost));
+  const up = reached.flatMap((member) => (isDown(member.liveness) ? [] : name(member.id)));
   return up.length === 0 ? messages.cutOff : messages.reachesOnly(up.join(", "));
 }
 

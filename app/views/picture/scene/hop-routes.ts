@@ -90,9 +90,12 @@ function overNetwork(scene: SceneContent, from: Placed, to: Placed): Route | nul
   const { layout, first } = scene;
   const route = routeBetween(scene, from.id, to.id);
   if (route === null) return null;
-  const cellOf = (anchor: Placed): Point[] =>
-    anchor.is === "cell" ? [centreOf(boxAt(laneAt(layout, laneOf(scene, anchor.id)).cells, anchor.index - first))] : [];
-  return { ...route, path: [...cellOf(from), ...route.path, ...cellOf(to)] };
+  const toCell = (anchor: Placed): Point[] => {
+    if (anchor.is !== "cell") return [];
+    const lane = laneAt(layout, laneOf(scene, anchor.id));
+    return [...(layout.aroundName?.(lane) ?? []), centreOf(boxAt(lane.cells, anchor.index - first))];
+  };
+  return { ...route, path: [...toCell(from).reverse(), ...route.path, ...toCell(to)] };
 }
 
 /** An expiry begins in the leader's store. While another member's store is shown, it starts at the leader itself. */

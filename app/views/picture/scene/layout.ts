@@ -2,7 +2,7 @@
  * The one layout of the whole stack, in pixels at a root font of 16 px. It depends on the room and the counts, and never
  * on the moment, so nothing moves when a fault happens.
  */
-import { type Box, clamp, type Point, type Route } from "../marks/geometry.ts";
+import { type Box, clamp, type Path, type Point, type Route } from "../marks/geometry.ts";
 import { footersOf, footOf, HEAD, heightsIn, type Rows, snugHeights, totalOf } from "./heights.ts";
 
 export interface Room {
@@ -20,8 +20,11 @@ export interface Counts extends Omit<Rows, "isSide"> {
   readonly hasFreeColumn?: boolean;
 }
 
-/** Where a member's term stands: on its disc's edge, in a coin beside it, or in a badge with a row for a note. */
-export type SlotKind = "edge" | "coin" | "small" | "large";
+/**
+ * Where a member's term stands: on its disc's edge, in a coin beside it, in a badge with a row for a note, or before the
+ * note in a row under the member's name.
+ */
+export type SlotKind = "edge" | "coin" | "small" | "large" | "named";
 
 export interface LaneLayout {
   readonly box: Box;
@@ -57,7 +60,13 @@ export interface Layout extends Room {
   readonly lines?: OwnLines;
   /** Set if the resource that a lock protects is drawn as an object, and not as a chip in the heading. */
   readonly resource?: Box | null;
+  /** The room above each site's first lane, for its name. */
+  readonly siteHead?: number;
+  /** Set if names stand between the discs and the logs: the corners of the way from a disc around its name. */
+  readonly aroundName?: (lane: LaneLayout) => Path;
 }
+
+export type LayoutMaker = (room: Room, counts: Counts) => Layout;
 
 export interface OwnLines {
   readonly linkOf: (from: number, to: number) => Route;
@@ -204,7 +213,7 @@ function acrossOf(width: number, isSide: boolean, { clients, keys, terminals }: 
   };
 }
 
-function slotKindOf(width: number, isSide: boolean, members: number, laneHeight: number): SlotKind {
+function slotKindOf(width: number, isSide: boolean, members: number, laneHeight: number): Exclude<SlotKind, "named"> {
   if (width < PHONE_BELOW && members <= 3) return "edge";
   if (laneHeight < 44 || members > (isAlwaysSide(width) ? 5 : 3) || (isSide && width < THREE_COLUMNS_FROM))
     return "coin";
@@ -212,7 +221,7 @@ function slotKindOf(width: number, isSide: boolean, members: number, laneHeight:
 }
 
 /** The log takes the space that is left, in whole columns. */
-function logOf(
+export function logOf(
   x: number,
   space: number,
   laneHeight: number,

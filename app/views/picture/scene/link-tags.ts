@@ -4,6 +4,7 @@ import {
   type LinkFault,
   linkFaultOf,
   linkKey,
+  nameOf,
   networkFaultOf,
   type ProcessId,
 } from "../../../../engine/index.ts";
@@ -42,7 +43,7 @@ export function linkTags({ view, language, model, members, wires, layout }: Scen
 
   const ids = members.flatMap(({ id, look }) => (look === "removed" || look === "unstarted" ? [] : id));
   const textOf = (way: LinkEnds): string => faultText(linkFaultOf(view, way), language);
-  const nameOf = (id: ProcessId): string => (laneIds(view).includes(id) ? id : model.nameOf(id));
+  const named = (id: ProcessId): string => (laneIds(view).includes(id) ? nameOf(view, id, "short") : model.nameOf(id));
   const told = new Set<string>();
   // A link that is cut both ways has its own sign.
   const isNews = (way: LinkEnds): boolean =>
@@ -61,16 +62,17 @@ export function linkTags({ view, language, model, members, wires, layout }: Scen
 
   for (const id of ids.length > 2 ? ids : []) {
     const outward = ids.flatMap((to) => (to === id ? [] : { from: id, to }));
+    const name = named(id);
     // A staircase of more than three draws only some links, so its cuts would not show that all of them are cut.
     const isCutOff = outward.every((way) => textOf(way) === CUT && textOf(reversed(way)) === CUT);
     if (isCutOff && ids.length > 3 && layout.lines === undefined)
-      tags.push({ text: messages.isCutOff(id), label: messages.isCutOff(id), ways: outward, member: id });
-    tell(id, messages.everybody, outward, messages.isUnheard(id), id);
-    tell(messages.everybody, id, outward.map(reversed), messages.hearsNobody(id), id);
+      tags.push({ text: messages.isCutOff(name), label: messages.isCutOff(name), ways: outward, member: id });
+    tell(name, messages.everybody, outward, messages.isUnheard(name), id);
+    tell(messages.everybody, name, outward.map(reversed), messages.hearsNobody(name), id);
   }
   const between = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to })));
   for (const way of [...between, ...wires.flatMap(({ from, to }) => [{ from, to }, reversed({ from, to })])]) {
-    const [from, to] = [nameOf(way.from), nameOf(way.to)];
+    const [from, to] = [named(way.from), named(way.to)];
     tell(from, to, [way], messages.cannotHear(to, from));
   }
   return tags;

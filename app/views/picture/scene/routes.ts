@@ -55,7 +55,7 @@ export function wireOf(layout: Layout, card: Box, lane: number, nudge = 0): Rout
   if (layout.lines) return layout.lines.wireOf(card, lane, nudge);
   const { disc } = laneAt(layout, lane);
   const x = disc.x + nudge;
-  const top = laneAt(layout, 0).box.y;
+  const top = laneAt(layout, 0).box.y - (layout.siteHead ?? 0);
   const isChip = card.y + card.height <= boxAt(layout.cards, 0).y;
   const above = isChip ? aroundTerminals(layout, card) : [];
   const start = above.at(-1) ?? { x: clamp(x, card.x + 24, card.x + card.width - 24), y: card.y + card.height };

@@ -5,6 +5,7 @@ import {
   isDown,
   type LabClientView,
   type LabView,
+  nameOf,
   SETBACK_SHOWN,
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
@@ -72,8 +73,8 @@ export function setbackOf(view: Mirror, client: LabClientView, lang: Lang): Reas
   const [general = "", ...short] = messages.causes[cause];
   const isUnanswered = request !== undefined && (request.outcome === "unknown" || request.isCancelled === true);
   const failure = request?.error
-    ? messages.failedOn(request.member, request.error)
-    : isUnanswered && messages.unanswered(request.member);
+    ? messages.failedOn(nameOf(view, request.member, "title"), request.error)
+    : isUnanswered && messages.unanswered(nameOf(view, request.member, "title"));
   const sentence = (setback.wasWorking ? messages.lost : messages.gaveUp)(
     clientName(id),
     (cause === "failed" && failure) || general,

@@ -5,6 +5,7 @@ import {
   type Micros,
   MS,
   nameIn,
+  nameOf,
   type ProcessId,
   sidesOf,
   terminalsOf,
@@ -13,7 +14,7 @@ import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { formatSpan } from "../../../i18n/span.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { accountFor, clusterOf, livenessOf } from "../../../shared/view/facts.ts";
+import { accountFor, clusterOf, livenessOf, namer } from "../../../shared/view/facts.ts";
 import { busyDisks, stallOf, type Wait, waitOf, waitsForDisk } from "./waits.ts";
 
 const MESSAGES = defineMessages({
@@ -102,17 +103,18 @@ interface WaitText {
 /** For a client's card. */
 export function waitText(view: Mirror, wait: Wait, { lang }: Language): WaitText {
   const messages = MESSAGES[lang];
-  const where = (wait.request === null ? messages.watchesOn : messages.asks)(wait.member);
+  const member = nameOf(view, wait.member, "short");
+  const where = (wait.request === null ? messages.watchesOn : messages.asks)(member);
   const stalledBy = causeOf(view, wait);
   if (stalledBy === null) return { where };
-  const cause = messages.shortCauses[stalledBy](wait.member);
+  const cause = messages.shortCauses[stalledBy](member);
   return { where, cause, stall: messages.sentence(cause) };
 }
 
 /** Null unless a fault keeps the member from doing its part. */
 export function memberStall(view: Mirror, member: ProcessId, language: Language): string | null {
   const { sentence, shortCauses } = MESSAGES[language.lang];
-  if (isDown(livenessOf(member)(view))) return sentence(shortCauses.down(member));
+  if (isDown(livenessOf(member)(view))) return sentence(shortCauses.down(nameOf(view, member, "short")));
   return waitText(view, { client: member, member, request: null }, language).stall ?? null;
 }
 
@@ -122,8 +124,9 @@ export function stallText(view: Mirror, wait: Wait, { lang }: Language): string 
   const cause = causeOf(view, wait);
   if (cause === null) return null;
   const who = nameIn(accountFor(view), wait.client);
-  if (wait.request === null) return messages.watches(who, wait.member, messages.causes[cause]);
-  return messages.sent(who, messages.requests[kindOf(view, wait)], wait.member, messages.causes[cause]);
+  const member = nameOf(view, wait.member, "title");
+  if (wait.request === null) return messages.watches(who, member, messages.causes[cause]);
+  return messages.sent(who, messages.requests[kindOf(view, wait)], member, messages.causes[cause]);
 }
 
 /** The stall that matters most: a terminal's, or that of the lock client that is furthest ahead. */
@@ -153,7 +156,10 @@ export function diskNews(view: Mirror, language: Language): { title: string; det
   const messages = MESSAGES[language.lang];
   const disks = busyDisks(view);
   const longest = formatSpan(language, Math.max(...disks.map(({ takes }) => takes)));
-  return { title: messages.slowDisk, detail: messages.fsync(longest, language.list(disks.map(({ id }) => id))) };
+  return {
+    title: messages.slowDisk,
+    detail: messages.fsync(longest, language.list(disks.map(({ id }) => nameOf(view, id, "short")))),
+  };
 }
 
 /** Names the side of a partition that can still commit. Empty if there is no partition, or no such side. */
@@ -161,5 +167,6 @@ export function majorityText(view: Mirror, { lang, list }: Language): string {
   const leader = leaderOf(clusterOf(view))?.id;
   const side = sidesOf(view.memberIds, view.cuts).find((ids) => ids.some((id) => id === leader));
   if (side === undefined) return "";
-  return MESSAGES[lang].carriesOn(list(side.filter((id) => livenessOf(id)(view) === "running")));
+  const running = side.filter((id) => livenessOf(id)(view) === "running");
+  return MESSAGES[lang].carriesOn(list(running.map(namer(view, "short"))));
 }

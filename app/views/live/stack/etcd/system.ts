@@ -1,5 +1,6 @@
 import type { EtcdView } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
+import { namer } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { lazyPanel } from "../../../boundary/lazy-panel.tsx";
 import { lockHeadlineWith } from "../../../picture/headline/lock-order.ts";
@@ -32,9 +33,12 @@ export const LIVE_ETCD: LiveSystem = {
 /** The first option follows the default member, whichever that is. */
 export function memberOptions(view: Mirror, lang: Lang): { value: string; text: string }[] {
   const messages = STACK_MESSAGES[lang];
-  const usual = defaultMember(view);
+  const [usual, name] = [defaultMember(view), namer(view, "title")];
   return [
-    { value: "", text: (usual === latestLeader(view) ? messages.onLeader : messages.onNewest)(usual ?? "") },
-    ...view.memberIds.map((value) => ({ value, text: messages.on(value) })),
+    {
+      value: "",
+      text: (usual === latestLeader(view) ? messages.onLeader : messages.onNewest)(usual ? name(usual) : ""),
+    },
+    ...view.memberIds.map((value) => ({ value, text: messages.on(name(value)) })),
   ];
 }

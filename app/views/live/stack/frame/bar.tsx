@@ -1,5 +1,6 @@
 /** The bar of every live page: the faults, the playback controls, a short timeline, and what the moment offers. */
 import { memo, type ReactNode, useCallback, useRef } from "react";
+import type { NameForm } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useRunState, useStarted, useView } from "../../../../playback/live/use.ts";
 import { awaitsEngine, isStepping, showsLayers } from "../../../../playback/store/selectors.ts";
@@ -25,10 +26,11 @@ const GuideButton = lazyPanel(() => import("./guide-button.tsx"));
 const CrashBeforeCopyButton = lazyPanel(() => import("../before-copy/button.tsx"));
 const StagedRaftButtons = lazyPanel(() => import("../staged/raft-buttons.tsx"));
 export const RequestButtons = firstPanel(() => import("../request-buttons.tsx"));
+const LoseSiteButtons = lazyPanel(() => import("../sites/lose-buttons.tsx"));
 const Bands = lazyPanel(() => import("./bands.tsx"));
 
-function offerButton(offer: MomentOffer): ReactNode {
-  if (typeof offer === "number") return <RepairButton key={offer} place={offer} />;
+function offerButton(offer: MomentOffer, form: NameForm): ReactNode {
+  if (typeof offer === "number") return <RepairButton key={offer} place={offer} form={form} />;
   if (offer === "staleWrite") return <RequestButtons key={offer} tool={offer} />;
   return offer === "guide" ? <GuideButton key={offer} /> : <CrashBeforeCopyButton key={offer} />;
 }
@@ -63,6 +65,7 @@ export const Bar = memo(function Bar(props: Props) {
   const started = (useStarted() || isExercise) && !isStarting;
   const repairs = useRunState((state) => offeredRepairs(state).length);
   const isLock = useView(({ lab }) => lab !== null && hasLock(lab));
+  const hasSites = useView(({ topology }) => topology.sites.length > 0);
   const isPlain = !useRunState(showsLayers);
   const needs = {
     width,
@@ -119,9 +122,10 @@ export const Bar = memo(function Bar(props: Props) {
         <div ref={toolRow} className={css["tools"]} role="group" aria-label={faults}>
           {canAct && row.map((tool) => tools[tool])}
           <More>
+            {canAct && hasSites && <LoseSiteButtons />}
             {canAct && isLock && !isPlain && !wasLucky && <CrashBeforeCopyButton />}
             {canAct && needs.hasRegister && <StagedRaftButtons />}
-            {canAct && offers.menu.map(offerButton)}
+            {canAct && offers.menu.map((offer) => offerButton(offer, "title"))}
             {canAct && menu.map((tool) => tools[tool])}
             {hasStepsInMenu && <StepButtons />}
             {isCrowded && branches}
@@ -139,7 +143,7 @@ export const Bar = memo(function Bar(props: Props) {
         <div className={css["branches"]}>{started && !isCrowded && branches}</div>
         {hasOffers && (
           <div ref={keepFocus} className={css["tools"]} role="group" aria-label={offered} data-offers="">
-            {offers.row.map(offerButton)}
+            {offers.row.map((offer) => offerButton(offer, isTight ? "disc" : "short"))}
           </div>
         )}
       </div>

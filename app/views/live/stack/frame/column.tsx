@@ -9,6 +9,7 @@ import { MotionContext } from "../../../picture/paint/motion.ts";
 import { Picture, type PictureParts } from "../../../picture/paint/picture.tsx";
 import { flag } from "../../../picture/paint/style.ts";
 import { useRoom } from "../../../picture/paint/use-room.ts";
+import { useSites } from "../sites/context.ts";
 import { type HeadlineProps, PictureHeadline } from "./headline.tsx";
 import { CLEARANCE, inPixels } from "./measures.ts";
 import { useMotion } from "./use-motion.ts";
@@ -39,11 +40,13 @@ interface MovingProps extends PictureProps, PictureParts {
 
 export function MovingPicture({ room, popups, children, ...props }: MovingProps) {
   const { scene, controls } = props;
+  const { SiteButtons } = useSites();
   return (
     <div className={css["scroller"]} data-scrolls={flag(scene.layout.height > room.height + CLEARANCE)}>
       <MotionContext value={useMotion()}>
         <Picture {...props}>
           {children}
+          {SiteButtons && <SiteButtons scene={scene} />}
           <Overlay scene={scene} controls={controls} />
         </Picture>
       </MotionContext>

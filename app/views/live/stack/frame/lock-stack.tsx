@@ -3,11 +3,12 @@ import { type LabView, present } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { useRunState } from "../../../../playback/live/use.ts";
 import { isStepping } from "../../../../playback/store/selectors.ts";
-import { layoutOf, type Room } from "../../../picture/scene/layout.ts";
+import type { Room } from "../../../picture/scene/layout.ts";
 import { countsOf, type SceneOptions } from "../../../picture/scene-content.ts";
 import { sceneOf } from "../../../picture/scene.ts";
 import { useRuler } from "../../../picture/paint/use-ruler.ts";
 import type { LiveSystem } from "../live-system.ts";
+import { useSites } from "../sites/context.ts";
 import { type LayerProps, useLayers } from "../use-layers.ts";
 import { Column, MovingPicture } from "./column.tsx";
 import type { FrameProps } from "./headline-row.tsx";
@@ -50,9 +51,10 @@ function LockPicture({ layers, lab, cause, room }: PictureProps) {
   const steps = useRunState(isStepping);
   const lockName = useLockName();
   const counts = countsOf(view, lab, model, cause.chain);
-  const plain = layoutOf(room, counts);
+  const { layOut } = useSites();
+  const plain = layOut(room, counts);
   const footer = steps ? footerHeight(ruler, model.cards, plain.cards[0]?.width ?? 0, language.lang) : 0;
-  const layout = steps ? layoutOf(room, { ...counts, footer }) : plain;
+  const layout = steps ? layOut(room, { ...counts, footer }) : plain;
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
   const scene = sceneOf({ view, model, layout, language, ruler }, lab, {
     ...cause,

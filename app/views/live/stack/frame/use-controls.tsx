@@ -1,6 +1,6 @@
 /** Connects the picture's clicks to a live run. */
 import { type ReactNode, useState } from "react";
-import { type Command, type Flight, linkKey, type ProcessId } from "../../../../../engine/index.ts";
+import { type Command, type Flight, linkKey, nameOf, type ProcessId } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import { isMoving, isStepping, isWaiting } from "../../../../playback/store/selectors.ts";
@@ -63,7 +63,7 @@ export function useControls(layers: LayerProps, columns: number): Controls {
   const cell = cursor && cellUnder(cursor);
   const { onPointerUp: _, ...logProps } = gridProps;
   const run = (command: Command | null) => (): void => void (command && player.dispatch(command));
-  const nameOf = (id: ProcessId): string => (laneIds(view).includes(id) ? id : model.nameOf(id));
+  const named = (id: ProcessId): string => (laneIds(view).includes(id) ? nameOf(view, id, "title") : model.nameOf(id));
   const open = (what: Opened["what"], at: Opening): void => {
     const client = lab?.clients.find(({ id }) => id === what);
     if (client !== undefined) useSelectedClient.setState(client.id, true);
@@ -75,7 +75,7 @@ export function useControls(layers: LayerProps, columns: number): Controls {
       const { name, command } = clickOn(targetIn(view, id));
       const fault = faultLabel(name, lang);
       return {
-        label: messages.clickTo(fault, id),
+        label: messages.clickTo(fault, named(id)),
         description: ACTION_MESSAGES[lang].memberHint(fault),
         isBusy: isWaiting(command)(readRunState(player.runId)),
         run: run(command),
@@ -86,7 +86,7 @@ export function useControls(layers: LayerProps, columns: number): Controls {
       // A link's name does not change with the direction of its traffic.
       const [a, b] = look === "one-way" || id.startsWith(`${from} `) ? [from, to] : [to, from];
       return {
-        label: words(nameOf(a), nameOf(b)),
+        label: words(named(a), named(b)),
         run: run(commandFor(targetIn(view, a, [b]), "reconnect", "isolate")),
       };
     },

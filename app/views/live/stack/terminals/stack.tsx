@@ -21,6 +21,7 @@ import { Column, MovingPicture } from "../frame/column.tsx";
 import type { FrameProps } from "../frame/headline-row.tsx";
 import { useCause } from "../frame/use-cause.ts";
 import { useControls } from "../frame/use-controls.tsx";
+import { useSites } from "../sites/context.ts";
 import { useLayers } from "../use-layers.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
 import type { Typing } from "./offers.ts";
@@ -73,7 +74,8 @@ function TerminalPicture({ layers, cause, room, typing, hasHints, isLow }: Pictu
   const { view, etcd, model } = layers;
   const typed = useTerminalControls(layers, typing, hasHints);
   const latest = terminalsOf(etcd).find(({ id }) => id === typed.options.recent[0]);
-  const layout = terminalLayout(room, view, latest, { hasFreeColumn: hasHints, isLow });
+  const { layOut } = useSites();
+  const layout = terminalLayout(room, view, latest, { hasFreeColumn: hasHints, isLow, layOut });
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
   const expectsEntry = hasHints && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
   const wantsVacancy = typed.options.wantsVacancy && !isLow;

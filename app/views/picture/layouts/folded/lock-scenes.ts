@@ -7,12 +7,13 @@ import { hopsOf } from "../../model/hops.ts";
 import { lessonOf } from "../lesson/lesson.ts";
 import { isCramped, lanesLayout, withoutStore } from "../lesson/low-rooms.ts";
 import { withNameTags } from "../name-tags.ts";
-import { type Counts, type Layout, layoutOf, type Room } from "../../scene/layout.ts";
+import { type Counts, type Layout, type LayoutMaker, type Room } from "../../scene/layout.ts";
 import { protectedResource } from "../../scene/resource.ts";
 import { sceneOf } from "../../scene.ts";
 import { countsOf, type SceneOptions } from "../../scene-content.ts";
 import { type ReplayedCause, replayedCause, type ReplayMoment, type SceneMaker } from "../../replayed-scene.ts";
 import type { StackSystem } from "../../model/stack-model.ts";
+import { layoutFor } from "../sites/layout.ts";
 import type { Details } from "./details.ts";
 import { foldedLayout } from "./layout.ts";
 import { canFold, focusOf } from "./rules.ts";
@@ -58,13 +59,14 @@ export function lockScenes(stack: StackSystem, extend: Extension): SceneMaker {
     const options = { ...cause.options, ...added, isAboutRaft: shown?.focus === "logs" };
     const counts = countsOf(view, lab, model, options.chain);
     const parts = { view, model, language, ruler };
+    const layOut = layoutFor(view.topology, ruler);
 
     const focus = focusOf(shown, staging);
     // An image of a live run shows what its page does. The counts of the moment must not make the picture flap.
     const lasting = { ...counts, keys: counts.clients, ...(!staging?.folds && footers) };
-    const isLow = shown !== undefined && isCramped({ ...room, height: moment.lowest ?? room.height }, lasting);
+    const isLow = shown !== undefined && isCramped({ ...room, height: moment.lowest ?? room.height }, lasting, layOut);
     if (isLow && focus === "logs") {
-      const scene = sceneOf({ ...parts, layout: lanesLayout(room, counts) }, lab, withoutStore(options), [
+      const scene = sceneOf({ ...parts, layout: lanesLayout(room, counts, layOut) }, lab, withoutStore(options), [
         "lock",
         "keys",
       ]);
@@ -80,8 +82,8 @@ export function lockScenes(stack: StackSystem, extend: Extension): SceneMaker {
       const folded = { ...parts, layout, details, lesson: lessonOf(moment, cause) };
       return { scene: withNameTags(foldedScene(folded, lab, withWrites(options, view))), incident: null };
     }
-    const opened = focus === "clients" || staging?.folds ? accordion(room, counts, footers) : undefined;
-    const layout = opened ?? layoutOf(room, { ...counts, ...footers });
+    const opened = focus === "clients" || staging?.folds ? accordion(room, counts, footers, layOut) : undefined;
+    const layout = opened ?? layOut(room, { ...counts, ...footers });
     return { scene: withNameTags(sceneOf({ ...parts, layout }, lab, options, shown?.hides)), incident };
   };
 }
@@ -96,8 +98,8 @@ function withWrites(options: SceneOptions, view: Mirror): SceneOptions {
  * A folded picture opens with the lanes between its clients and its keys, so that nothing crosses the stage. The notes
  * give way first, and it is undefined if the lanes have no room even then.
  */
-function accordion(room: Room, counts: Counts, footers: Partial<Counts>): Layout | undefined {
+function accordion(room: Room, counts: Counts, footers: Partial<Counts>, layOut: LayoutMaker): Layout | undefined {
   return [footers, {}]
-    .map((rows) => layoutOf(room, { ...counts, ...rows, isStacked: true }))
+    .map((rows) => layOut(room, { ...counts, ...rows, isStacked: true }))
     .find(({ height, laneHeight }) => height <= room.height + 1 && laneHeight >= LANE_MIN);
 }

@@ -2,7 +2,7 @@
 import type { Hop } from "../../model/hops.ts";
 import type { Box } from "../../marks/geometry.ts";
 import { HEAD } from "../../scene/heights.ts";
-import { type Counts, type Layout, layoutOf, type Room } from "../../scene/layout.ts";
+import { type Counts, type Layout, type LayoutMaker, layoutOf, type Room } from "../../scene/layout.ts";
 import { laneAt } from "../../scene/routes.ts";
 import type { SceneOptions } from "../../scene-content.ts";
 import { ROW } from "./lesson.ts";
@@ -16,21 +16,25 @@ const MARGINS = { above: 18, below: 24 };
 const SEARCH_STEPS = 10;
 
 /** Whether the whole picture would have to be scaled down too far to be read, or its lanes squeezed. */
-export function isCramped(room: Room, counts: Counts): boolean {
-  const { height, laneHeight } = layoutOf(room, counts);
+export function isCramped(room: Room, counts: Counts, layOut: LayoutMaker): boolean {
+  const { height, laneHeight } = layOut(room, counts);
   return SCALE_MIN * height > room.height || (room.height < LOW.room && laneHeight < LOW.lane);
 }
 
 /** The usual layout of a higher room, of which this room shows just the lanes. */
-export function lanesLayout(room: Room, { members, clients, keys, hasLongNames = false }: Counts): Layout {
+export function lanesLayout(
+  room: Room,
+  { members, clients, keys, hasLongNames = false }: Counts,
+  layOut: LayoutMaker,
+): Layout {
   const counts = { members, clients, keys, hasLongNames, isStacked: true } as const;
   const extentOf = (layout: Layout): number =>
     layout.heads.raft.y + MARGINS.below - laneAt(layout, 0).box.y + MARGINS.above;
   // The lanes grow with the room in stages, so the room is found by bisection.
   let height = 0;
   for (let step = 2 ** SEARCH_STEPS; step >= 1; step /= 2)
-    if (extentOf(layoutOf({ ...room, height: height + step }, counts)) <= room.height) height += step;
-  const whole = layoutOf({ ...room, height }, counts);
+    if (extentOf(layOut({ ...room, height: height + step }, counts)) <= room.height) height += step;
+  const whole = layOut({ ...room, height }, counts);
   const by = laneAt(whole, 0).box.y - MARGINS.above;
   const lifted = <Placed extends { readonly y: number }>(placed: Placed): Placed => ({ ...placed, y: placed.y - by });
   return {

@@ -48,7 +48,7 @@ function valuesFace({ scene, rowAt, cellAt, say, nameWidth }: Grid, keys: readon
       return [plate(box, { radius: 6, fill: isOld ? "raised" : "accent-wash", edge }), ...placeIn(value, box)];
     });
     return [
-      ...placeIn(say([id], Infinity, "ink", true), boxAt(0)),
+      ...placeIn(say([scene.model.nameOf(id)], Infinity, "ink", true), boxAt(0)),
       ...values,
       ...placeIn(say([String(revision)], Infinity, isBehind ? "danger-ink" : "ink-2"), boxAt(revisionRow)),
     ];

@@ -1,5 +1,6 @@
 /** One member's store as a table of keys and revisions. Under it stands the lesson's watch, or its lease. */
 import { type KeyView, type LeaseView, watchCovers } from "../../../../../engine/index.ts";
+import type { StackModel } from "../../model/stack-model.ts";
 import { leaseModel } from "../../systems/etcd/keys.ts";
 import { latestLeader, storeOf } from "../../systems/etcd/member-store.ts";
 import { leaseBar } from "../../faces/lease.ts";
@@ -76,7 +77,7 @@ function tableFace(lesson: Lesson, grid: Grid, revisions: readonly number[]): Fa
       ...(newest > revision
         ? [
             plate(missing, { radius: 6, fill: "raised", edge: VACANT_EDGE }),
-            ...placeIn(say(messages.lacks(model.store.member ?? ""), missing.width - 6, "danger-ink", true), missing),
+            ...placeIn(say(messages.lacks(storeName(model)), missing.width - 6, "danger-ink", true), missing),
           ]
         : []),
       ...(watch ? watchMarks(grid, watch.target) : lease ? leaseMarks(lesson, grid, lease) : []),
@@ -115,10 +116,14 @@ function watchMarks({ scene, rowAt, cellAt, say, nameWidth }: Grid, target: stri
   const prefix = target.replace(/\*$/, "");
   const watches = [...(scene.view.etcd?.watches.values() ?? [])];
   if (watches.length === 0) return [];
-  const { member = "", state } = watches.at(-1) ?? {};
+  const { member, state } = watches.at(-1) ?? {};
   if (member !== scene.model.store.member)
     return placeIn(
-      say(LESSON_WORDS[scene.language.lang].elsewhere(prefix, member), Infinity, "ink"),
+      say(
+        LESSON_WORDS[scene.language.lang].elsewhere(prefix, member ? scene.model.nameOf(member) : ""),
+        Infinity,
+        "ink",
+      ),
       rowAt(place),
       "start",
     );
@@ -149,7 +154,7 @@ function leaseMarks(lesson: Lesson, { scene, rowAt, say }: Grid, lease: LeaseVie
   const known = lease.endedAt === null ? lease : ({ ...lease, state: "expiring" } as const);
   const content = leaseContent(leaseModel(lease.id, known, latestLeader(view) !== null), view.at, lang);
   const stopped = content.lease?.status === "uncounted" ? messages.uncounted : content.left;
-  const left = content.draining ? messages.counted(content.left[0] ?? "", model.store.member ?? "") : stopped;
+  const left = content.draining ? messages.counted(content.left[0] ?? "", storeName(model)) : stopped;
   const middle = rowAt(3);
   const renewal = say(renewalOf(lesson, lease, view.at, lang), middle.width / 3, "keeping-ink", true);
   const name = row(4, sign("lease", 14, "ink-2"), say(messages.lease(lease.id, lease.ttl), middle.width - 20, "ink-2"));
@@ -160,3 +165,5 @@ function leaseMarks(lesson: Lesson, { scene, rowAt, say }: Grid, lease: LeaseVie
     ...placeIn(renewal, rowAt(4), "end"),
   ];
 }
+
+const storeName = ({ store: { member }, nameOf }: StackModel): string => (member ? nameOf(member) : "");

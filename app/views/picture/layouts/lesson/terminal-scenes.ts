@@ -3,11 +3,11 @@ import { present, terminalsOf } from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { etcdStack } from "../../systems/etcd/stack.ts";
 import { withNameTags } from "../name-tags.ts";
-import { layoutOf } from "../../scene/layout.ts";
 import { HIDDEN, withRaft } from "../../scene.ts";
 import { raftContent } from "../../scene-content.ts";
 import { replayedCause, type SceneMaker } from "../../replayed-scene.ts";
-import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
+import { layoutFor } from "../sites/layout.ts";
+import { byLastCommand, isAboutMembers, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
 import { lessonHops } from "./calls.ts";
 import { type Lesson, lessonOf } from "./lesson.ts";
@@ -28,23 +28,24 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const hasTable = lesson.staging.detail === "revision-table" || lesson.staging.detail === "key-numbers";
   const counts = { ...terminalCounts(laneIds(view).length), ...lessonFooters(lesson, room.width) };
   const parts = { view, model, language, ruler };
+  const layOut = layoutFor(view.topology, ruler);
   const lowest = { ...room, height: moment.lowest ?? room.height };
   // Stacked above and below the lanes, a high table and its terminal would leave each other too little room.
-  const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layoutOf(lowest, counts).isSide;
+  const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layOut(lowest, counts).isSide;
   // The player of a challenge needs all the layers, also if they are small.
-  const isLow = moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, counts));
+  const isLow = moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, counts, layOut));
   // A lesson with a high table dims Raft in all of its own scenes, so any other scene tells of a reader's fault.
   const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
   if (isLow && isAboutLogs) {
-    const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts) }, withoutStore(cause.options));
+    const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts, layOut) }, withoutStore(cause.options));
     return { scene: withNameTags(withRaft(lanes, { clients: null, store: null }, [])), incident };
   }
   const latest = terminalsOf(store).find(({ id }) => id === last);
   const layout = isLow
     ? consoleLayout(room, counts)
     : hasTable || isChallenge
-      ? layoutOf(room, counts)
-      : terminalLayout(room, view, latest);
+      ? layOut(room, counts)
+      : terminalLayout(room, view, latest, { layOut, isLow: view.topology.sites.length > 0 && isAboutMembers(view) });
   // The player of a challenge steps from one message to the next, and must see each.
   const stepped = isChallenge && !moment.playing ? looseHops(moment.replay, view, language.lang) : [];
   const options = isLow

@@ -59,10 +59,10 @@ const HEAD_WIDTH = { still: 100, live: 290 };
 const GLYPHS: Partial<Record<Row["is"], GlyphName>> = { lease: "lease", watch: "eye", queue: "lock" };
 
 export function listFace(scene: SceneContent & Pick<TerminalScene, "table">): ListFace {
-  const { layout, language, model, hasControls } = scene;
+  const { layout, model, hasControls } = scene;
   const head = layout.heads.store;
   const box = boxAt(layout.keys, 0);
-  const title = scene.table?.title ?? PICTURE_MESSAGES[language.lang].storeOf(model.store.member ?? "");
+  const title = scene.table?.title ?? model.store.title;
   const { marks, rest } = headingOf(scene, title, head);
   return {
     marks,

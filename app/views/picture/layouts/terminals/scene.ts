@@ -19,7 +19,7 @@ import { waitText } from "../../../stage/waits/stalls.ts";
 import { waitOf } from "../../../stage/waits/waits.ts";
 import { lostMember } from "../../model/connections.ts";
 import type { Box } from "../../marks/geometry.ts";
-import { type Counts, type Layout, layoutOf, type Room, TERMINAL_GAP } from "../../scene/layout.ts";
+import { type Counts, type Layout, type LayoutMaker, layoutOf, type Room, TERMINAL_GAP } from "../../scene/layout.ts";
 import { wireContents } from "../../scene/link-content.ts";
 import type { Face } from "../../marks/marks.ts";
 import type { Moment } from "../../scene/moment.ts";
@@ -82,12 +82,12 @@ export const terminalCounts = (members: number): Counts => ({
 /** With more keys than this, the list needs its room. */
 const FEW_KEYS = 4;
 
-/** Whether the members are the subject: they or their links have a fault, and the store has little to show. */
+/** Whether the members are the subject: they have sites, or they or their links have a fault, and the store has little to show. */
 export function isAboutMembers(view: Mirror): boolean {
   const { turnout, slow, memberIds, etcd } = view;
   const hasBadLink = memberIds.some((from) => memberIds.some((to) => linkFaultOf(view, { from, to }) !== null));
   const hasFault = turnout !== null || slow.disks.length > 0 || hasBadLink || networkFaultOf(view) !== null;
-  if (!hasFault || etcd === null) return false;
+  if ((!hasFault && view.topology.sites.length === 0) || etcd === null) return false;
   return [...etcd.keys.values()].filter(({ changes }) => changes.at(-1)?.type === "put").length <= FEW_KEYS;
 }
 
@@ -95,6 +95,7 @@ interface PanelWishes {
   readonly hasFreeColumn?: boolean;
   /** The terminals and the list give way to the lanes. */
   readonly isLow?: boolean;
+  readonly layOut?: LayoutMaker;
 }
 
 /** The terminals grow while the latest one has a pasted block or a table that does not fit, and never hide its output to give way. */
@@ -102,18 +103,18 @@ export function terminalLayout(
   room: Room,
   view: Mirror,
   latest: ConsoleView | undefined,
-  { hasFreeColumn = false, isLow = false }: PanelWishes = {},
+  { hasFreeColumn = false, isLow = false, layOut = layoutOf }: PanelWishes = {},
 ): Layout {
   const counts = { ...terminalCounts(laneIds(view).length), hasFreeColumn };
-  const usual = layoutOf(room, counts);
+  const usual = layOut(room, counts);
   const lines = latest === undefined ? [] : latestLines(latest);
   const fits = ({ cards }: Layout): boolean =>
     lines.length * LINE_HEIGHT <= boxAt(cards, 0).height - TERMINAL_FRAME.head - TERMINAL_FRAME.foot;
-  const low = isLow && usual.isSide ? layoutOf(room, { ...counts, terminals: "low" }) : null;
+  const low = isLow && usual.isSide ? layOut(room, { ...counts, terminals: "low" }) : null;
   if (low !== null && fits(low)) return low;
   const isBlock =
     lines.filter(({ stream }) => stream === "typed").length > 1 || (latest !== undefined && hasTable(latest));
-  return isBlock && !fits(usual) ? layoutOf(room, { ...counts, terminals: "tall" }) : usual;
+  return isBlock && !fits(usual) ? layOut(room, { ...counts, terminals: "tall" }) : usual;
 }
 
 export function terminalSceneOf(moment: Moment, etcd: EtcdView, options: TerminalOptions): TerminalScene {

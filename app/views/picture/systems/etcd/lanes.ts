@@ -1,8 +1,8 @@
 /** etcd's lanes. While something is followed, each lane and each index also names its revision. */
-import type { EntryView, EtcdView } from "../../../../../engine/index.ts";
+import { type EntryView, type EtcdView, type ProcessId } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
-import type { CellContent, MemberContent } from "../../model/content.ts";
+import { type CellContent, type EntryWords, type MemberContent } from "../../model/content.ts";
 import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { type CellWords, type LoggedCell, ownWords } from "../raft/cell-content.ts";
 import { raftLanes } from "../raft/lanes.ts";
@@ -39,7 +39,7 @@ function cellWords(view: Mirror, cell: LoggedCell, naming: Naming): CellWords {
   const { lang } = naming;
   const messages = PICTURE_MESSAGES[lang];
   const entry = view.etcd?.entries.get(id);
-  const words = (entry && entryWords(entry, naming)) ?? ownWords(cell, lang);
+  const words = (entry && entryWords(entry, naming)) ?? memberWords(cell, naming);
   const outcome = entry !== undefined && cell.isApplied ? outcomeOf(entry, cell.label) : null;
   const what = (entry && entryText(entry, naming)?.join(" ")) ?? `${words.verb[0]} ${words.name}`.trim();
   const said = messages.entry(index, what, term, isCommitted ? messages.committed : messages.uncommitted);
@@ -47,6 +47,13 @@ function cellWords(view: Mirror, cell: LoggedCell, naming: Naming): CellWords {
   const key = view.lab === null && entry?.keys.length === 1 ? entry.keys[0] : undefined;
   const label = key === undefined || what.includes(key) ? said : `${said} (${key})`;
   return { ...words, term, namesTerm, outcome, label };
+}
+
+/** Only the label of a membership change or of an announcement has ids. In any other, "n1" may be a key. */
+function memberWords(cell: LoggedCell, { lang, nameOf }: Naming): EntryWords {
+  const words = ownWords(cell, lang);
+  if (cell.kind !== "config" && !cell.label.startsWith("publish")) return words;
+  return { ...words, name: words.name.replaceAll(/\bn\d\b/g, (id) => nameOf(id as ProcessId)) };
 }
 
 function outcomeOf({ action, counts, isTxn }: EntryView, label: string): CellContent["outcome"] {

@@ -1,12 +1,13 @@
-import { nameOf } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
+import { namer } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import type { Naming } from "./entry-text.ts";
 
-export function namingOf({ lab, etcd }: Mirror, lang: Lang): Naming {
+export function namingOf(view: Mirror, lang: Lang): Naming {
+  const { lab, etcd } = view;
   return {
     lang,
-    nameOf: (id) => nameOf({ etcd, lab }, id),
+    nameOf: namer(view, "short"),
     lock: lab?.lock ?? null,
     keys: [...(etcd?.keys.keys() ?? [])],
   };

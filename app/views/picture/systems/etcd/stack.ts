@@ -32,6 +32,7 @@ export const etcdStack: StackSystem = (view, language, options = {}) => {
   const etcd = present(view.etcd, "a run on etcd");
   const { member, followed = null, isStepping = false, showsEveryWrite = isStepping } = options;
   const store = storeOf(view, memberIds.find((id) => id === member) ?? defaultMember(view));
+  const { nameOf } = namingOf(view, lang);
   const marks = marksOf(etcd, followed);
   const chain = chainOf(view, showsEveryWrite);
   const keys = keyCardsOn(view, lab === null ? withKeys(store.etcd, marks.key) : store.etcd, lang);
@@ -41,7 +42,7 @@ export const etcdStack: StackSystem = (view, language, options = {}) => {
     lanes: etcdLanes(view, etcd, language, followed !== null),
     store: {
       member: store.member,
-      title: PICTURE_MESSAGES[lang].storeOf(store.member ?? ""),
+      title: PICTURE_MESSAGES[lang].storeOf(store.member ? nameOf(store.member) : ""),
       status: statusOf(store.etcd.revision, etcd.revision, lang),
       isBehind: store.etcd.revision < etcd.revision,
       content: (ofLock, shown) => storeContent(view, ofLock, { keys, store }, shown, language),
@@ -52,7 +53,7 @@ export const etcdStack: StackSystem = (view, language, options = {}) => {
     marks,
     chain,
     steps: chain === null ? [] : stepModels(chain, view, language),
-    nameOf: namingOf(view, lang).nameOf,
+    nameOf,
     tokenOf: (hop, legs) => tokenWords(view, lang, hop, legs),
     renewedAt: (client) =>
       Math.max(

@@ -1,5 +1,5 @@
 /** The visible part of each member's log, in a verb and a name for each entry. */
-import { entryId, type LogCell, tablesOf } from "../../../../../engine/index.ts";
+import { entryId, type LogCell, nameOf, tablesOf } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
@@ -44,7 +44,7 @@ export function logContents(
     const snapshot = row.hasSnapshot ? before : 0;
     return {
       id: row.id,
-      label: messages.logOf(row.id),
+      label: messages.logOf(nameOf(view, row.id)),
       cells,
       snapshot,
       filled,

@@ -1,6 +1,7 @@
 /** Words an election's steps. A step that has not happened names no winner. */
 import type { Language } from "../../../../i18n/language.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
+import { namer } from "../../../../shared/view/facts.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type Chain, type ChainStep, ofKind } from "../../model/chain.ts";
 import { causeOf, causeText } from "./election-cause.ts";
@@ -51,18 +52,19 @@ export function electionText(
   const own = view.candidacies.findLast((one) => one.candidate === first?.from && !one.pre);
   const rivals =
     own && ofKind(legs, "vote-request").length > 0 ? rivalsIn(view, own.term).map((one) => one.candidate) : [];
-  const candidate = state === "to-come" ? null : (first?.from ?? null);
+  const named = namer(view, "short");
+  const candidate = state === "to-come" || first === undefined ? null : named(first.from);
   const isInVain = state === "failed" || state === "stuck";
   switch (name) {
     case "silence": {
       const known = causeOf({ legs }, view)?.is === "asked" ? messages.asked : messages.silence;
-      return causeText({ legs }, view, lang) ?? (first === undefined ? messages.noLeader : known(first.from));
+      return causeText({ legs }, view, lang) ?? (first === undefined ? messages.noLeader : known(named(first.from)));
     }
     case "timer":
       if (rivals.length > 1) return messages.timers(rivals.length);
       return isInVain && candidate !== null ? messages.timerFailed(candidate) : messages.timer(candidate);
     case "campaigns":
-      return rivals.length > 1 ? messages.rivals(list(rivals.sort())) : messages.campaigns(candidate);
+      return rivals.length > 1 ? messages.rivals(list(rivals.sort().map(named))) : messages.campaigns(candidate);
     case "votes":
       return isInVain ? messages.votesFailed : state === "now" ? messages.votesNow : messages.votes;
     default:

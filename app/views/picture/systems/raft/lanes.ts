@@ -1,5 +1,5 @@
 /** The lanes of servers that keep a Raft log. */
-import { placeIn, type ProcessId } from "../../../../../engine/index.ts";
+import { nameOf, placeIn, type ProcessId } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { lacksQuorum, laneIds } from "../../../../shared/view/facts.ts";
@@ -36,10 +36,18 @@ export function raftLanes(view: Mirror, language: Language, wordsOf: (cell: Logg
   };
 }
 
-function unstartedLog({ membership }: Mirror, id: ProcessId, lang: Lang): LogContent {
-  const isLearner = membership.some((place) => place.id === id && place.is === "learner");
+function unstartedLog(view: Mirror, id: ProcessId, lang: Lang): LogContent {
+  const isLearner = view.membership.some((place) => place.id === id && place.is === "learner");
   const note = FAULT_WORDS[lang][isLearner ? "unstartedLearner" : "unstartedVoter"];
-  return { id, label: PICTURE_MESSAGES[lang].logOf(id), cells: [], snapshot: 0, filled: 0, barAt: null, note };
+  return {
+    id,
+    label: PICTURE_MESSAGES[lang].logOf(nameOf(view, id)),
+    cells: [],
+    snapshot: 0,
+    filled: 0,
+    barAt: null,
+    note,
+  };
 }
 
 function directed(view: Mirror, sender: MemberContent, receiver: MemberContent): LinkState | null {

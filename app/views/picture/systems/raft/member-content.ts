@@ -10,6 +10,7 @@ import {
   linkKey,
   type MemberView,
   type Micros,
+  nameOf,
   type ProcessId,
   reachedBy,
   SECOND,
@@ -19,7 +20,7 @@ import type { Lang } from "../../../../i18n/lang.ts";
 import { languageOf } from "../../../../i18n/language.ts";
 import { formatSpan } from "../../../../i18n/span.ts";
 import { cellAt } from "../../../../shared/view/entries.ts";
-import { clusterOf, confOf, confPlaceOf, lacksQuorum, laneIds } from "../../../../shared/view/facts.ts";
+import { clusterOf, confOf, confPlaceOf, lacksQuorum, laneIds, namer } from "../../../../shared/view/facts.ts";
 import { missedHeartbeat } from "../../../../shared/view/heartbeat.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { memberModel } from "../../../stage/cluster/model.ts";
@@ -42,9 +43,9 @@ export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): M
     const isLearner = place?.is === "learner";
     // A removed member that has not heard of that may still lead or campaign, and then looks so.
     const isQuiet = member?.role === "follower" || member?.role === "learner";
-    if (place?.is === "removed" && isQuiet) return absentContent(id, "removed", lang);
+    if (place?.is === "removed" && isQuiet) return absentContent(view, id, "removed", lang);
     if (member === undefined || place?.isStarted === false)
-      return { ...absentContent(id, "unstarted", lang), isLearner };
+      return { ...absentContent(view, id, "unstarted", lang), isLearner };
     const { look, role, label } = memberModel(member, cluster, STORY_MESSAGES[lang]);
     const isAlone = lacksQuorum(view, member);
     const candidacy = shownCandidacy(view, id);
@@ -77,9 +78,9 @@ export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): M
   });
 }
 
-function absentContent(id: ProcessId, look: "removed" | "unstarted", lang: Lang): MemberContent {
+function absentContent(view: Mirror, id: ProcessId, look: "removed" | "unstarted", lang: Lang): MemberContent {
   const role = FAULT_WORDS[lang][look];
-  const label = STORY_MESSAGES[lang].label(id, [role]);
+  const label = STORY_MESSAGES[lang].label(nameOf(view, id), [role]);
   const idle = { term: null, isAlone: false, note: null, candidacy: null, tally: [], draining: null, count: null };
   return { id, look, role, label, ...idle };
 }
@@ -109,7 +110,7 @@ function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberContent["no
   const { id, votedFor, term, liveness } = member;
   if (liveness !== "running") return null;
   if (votedFor !== null && votedFor !== id && shownCandidacy(view, votedFor)?.term === term)
-    return { wordings: [strings.votedFor(votedFor)], tone: "asking" };
+    return { wordings: [strings.votedFor(nameOf(view, votedFor, "short"))], tone: "asking" };
   const disk = view.slow.disks.find((one) => one.id === id);
   if (disk) return { wordings: messages.slowDisk(formatSpan(languageOf(lang), disk.takes)), tone: "danger" };
   const place = confPlaceOf(id)(view);
@@ -121,7 +122,8 @@ function noteOf(view: Mirror, member: MemberView, lang: Lang): MemberContent["no
   const isCut = (from: ProcessId, to: ProcessId): boolean => view.cuts.has(linkKey({ from, to }));
   const isSplit = view.memberIds.some((a) => view.memberIds.some((b) => isCut(a, b) && isCut(b, a)));
   if (!isSplit || view.memberIds.length !== 3 || others.length === 0) return null;
-  return { wordings: [messages.reaches(others.join(", ")), `↔ ${others.join(" ")}`], tone: "neutral" };
+  const names = others.map(namer(view, "short"));
+  return { wordings: [messages.reaches(names.join(", ")), `↔ ${names.join(" ")}`], tone: "neutral" };
 }
 
 function drainingOf({ timer, liveness }: MemberView, { at, timing }: Mirror): TimeSpan | null {

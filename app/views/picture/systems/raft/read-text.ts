@@ -35,19 +35,17 @@ export const READ_MESSAGES = defineMessages({
 export function readText(
   { name, state }: ChainStep,
   { legs: [first] }: Chain,
-  nameOf: (client: ProcessId) => string,
+  nameOf: (id: ProcessId) => string,
   lang: Lang,
 ): string {
   const messages = READ_MESSAGES[lang];
   if (first === undefined) return "";
-  const who = nameOf(first.from);
+  const [who, member] = [nameOf(first.from), nameOf(first.to)];
   const isInVain = state === "stuck" || state === "failed";
-  if (name === "reads") return isInVain ? REPLICATION_MESSAGES[lang].askStuck(who) : messages.reads(who, first.to);
-  if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(first.to);
+  if (name === "reads") return isInVain ? REPLICATION_MESSAGES[lang].askStuck(who) : messages.reads(who, member);
+  if (name === "consults") return (isInVain ? messages.consultsStuck : messages.consults)(member);
   if (name === "confirms")
     return isInVain ? messages.confirmsStuck : state === "now" ? messages.confirmsNow : messages.confirms;
   if (isInVain) return state === "stuck" ? messages.answerStuck : messages.answerFailed;
-  return (first.cause?.is === "read" && first.cause.isLinearizable ? messages.answers : messages.answersAlone)(
-    first.to,
-  );
+  return (first.cause?.is === "read" && first.cause.isLinearizable ? messages.answers : messages.answersAlone)(member);
 }

@@ -1,5 +1,5 @@
 /** Words the steps that are the same for any store on a replicated log. */
-import type { ProcessId } from "../../../../../engine/index.ts";
+import { nameOf, type ProcessId } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { defineMessages } from "../../../../i18n/messages.ts";
@@ -55,8 +55,10 @@ export function replicationText(
   return isStuck ? messages.commitsStuck : state === "now" ? messages.commitsNow : messages.commits;
 }
 
-export function catchUpText({ name }: ChainStep, { legs: [first] }: Chain, _view: Mirror, { lang }: Language): string {
+export function catchUpText({ name }: ChainStep, { legs: [first] }: Chain, view: Mirror, { lang }: Language): string {
   const { snapshot, resends, catchesUp } = REPLICATION_MESSAGES[lang];
   const isSnapshot = first?.cause?.is === "catch-up" && first.cause.isSnapshot;
-  return (name === "resends" ? (isSnapshot ? snapshot : resends) : catchesUp)(first?.to ?? "");
+  return (name === "resends" ? (isSnapshot ? snapshot : resends) : catchesUp)(
+    first ? nameOf(view, first.to, "short") : "",
+  );
 }
