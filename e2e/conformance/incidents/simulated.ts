@@ -14,23 +14,22 @@ type Incident = readonly [setup: Setup, script: (cluster: Cluster) => void | Pro
 const TUNED: Setup = { timers: { heartbeatMs: 500, electionMs: 5_000 } };
 const WITH_CONSOLE: Setup = { etcd: { console: true } };
 const REPLACING: Setup = { ...WITH_CONSOLE, snapshotEntries: SNAPSHOT_ENTRIES };
+/** Any member may come to lead, so each has a site of its own, at no distance from the others. */
+const IN_SITES: Setup = {
+  topology: { names: [], sites: MEMBERS.map((name, i) => ({ name, members: 1, latencies: Array(i).fill(1) })) },
+};
 
 function operated(cluster: Cluster): OperatedCluster<ProcessId> {
   const each = (type: "crash" | "restart", ids: readonly ProcessId[]): void =>
     cluster.send(...ids.map((process) => ({ type, process })));
+  const atSites = (type: "lose-site" | "restore-site", ids: readonly ProcessId[]): void =>
+    cluster.send(...ids.map((id) => ({ type, site: MEMBERS.indexOf(id) })));
   return {
     leader: cluster.leader,
     followers: cluster.followers as [ProcessId, ProcessId],
     wait: async (seconds) => cluster.wait(seconds),
-    async lose(site) {
-      const others = [...MEMBERS.filter((id) => !site.includes(id)), ...cluster.clients];
-      cluster.send({ type: "partition", groups: [site, others] });
-      each("crash", site);
-    },
-    async regain(site) {
-      cluster.send({ type: "heal" });
-      each("restart", site);
-    },
+    lose: async (members) => atSites("lose-site", members),
+    regain: async (members) => atSites("restore-site", members),
     kill: async (member) => each("crash", [member]),
     async stop(process) {
       cluster.send({ type: "stop", process });
@@ -112,7 +111,7 @@ export const INCIDENTS: Readonly<Record<string, Incident>> = {
   ...Object.fromEntries(
     Object.entries(OPERATIONS).map(([name, operation]): [string, Incident] => [
       name,
-      [name.includes("replacement") ? REPLACING : {}, operate(operation)],
+      [name.includes("replacement") ? REPLACING : IN_SITES, operate(operation)],
     ]),
   ),
   "A replacement that adds first, unchecked": [REPLACING, uncheckedAdd],

@@ -10,6 +10,7 @@ const MESSAGES = defineMessages({
     reads: (value: number | null) => (value === null ? "is refused a read" : `reads ${value}`),
     writes: (value: number | undefined) => (value === undefined ? "writes" : `writes ${value}`),
     fates: { lost: "lost", stale: "stale", refused: "refused" },
+    outdated: "outdated",
     shouldBe: (expected: number) => `It should be ${expected}.`,
     lost: "An update is lost.",
     safe: "This write changed nothing.",
@@ -20,6 +21,7 @@ const MESSAGES = defineMessages({
     reads: (value) => (value === null ? "读取被拒绝" : `读到 ${value}`),
     writes: (value) => (value === undefined ? "写入" : `写入 ${value}`),
     fates: { lost: "丢失", stale: "过期", refused: "被拒绝" },
+    outdated: "已过时",
     shouldBe: (expected) => `本应是 ${expected}。`,
     lost: "丢失了一次更新。",
     safe: "这次写入没有生效。",
@@ -80,7 +82,9 @@ export function incidentOf({ writes, counter }: ResourceView, lang: Lang): Incid
     const who = clientName(client);
     const step =
       fate === "stale" ? messages.overwrites(who, what) : fate === "refused" ? messages.refused(who) : `${who} ${what}`;
-    return { event, who, what, token, fate, fateText: fate === null ? "" : messages.fates[fate], step };
+    // The rightful holder's increment is outdated too, if a stale holder has written since its read.
+    const fateText = fate === "stale" && counter ? messages.outdated : fate === null ? "" : messages.fates[fate];
+    return { event, who, what, token, fate, fateText, step };
   };
   const wanted = write.count?.value ?? (typeof ownRead?.value === "number" ? ownRead.value + 1 : undefined);
   const rows = [
