@@ -45,7 +45,7 @@ describe("a story's labels", () => {
   });
 
   it.each([
-    ['{ "n1": "thirteen long" }', "n1", "length ≤ 12"],
+    [`{ "n1": "${"x".repeat(64)}" }`, "n1", "length ≤ 63"],
     ['{ "n1": "Oslo", "A": " oslo" }', "A", "≠ story.labels.n1"],
     ['{ "n1": "N2" }', "n1", "≠ n2"],
     ['{ "n1": "a\\nb" }', "n1", "printable text"],

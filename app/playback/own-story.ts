@@ -59,7 +59,7 @@ export async function bundleOfRun(
     }
     const parts = labelledParts(replay);
     for (const [part, label] of Object.entries(given.story?.labels ?? {})) {
-      const problem = labelProblem(part, label, {}, parts);
+      const problem = labelProblem(part, label, {}, parts, replay.account.topology);
       const expected = parts.includes(part) ? problem && expectedLabel(problem) : parts.join(" | ");
       if (expected !== null) return refuse({ why: "not-valid", path: `story.labels.${part}`, expected });
     }

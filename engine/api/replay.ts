@@ -13,4 +13,5 @@ export * from "../story/turn.ts";
 export type * from "../story/protocol-replay.ts";
 export type * from "../story/store-replay.ts";
 export * from "../story/failover-limits.ts";
+export { labelWordings } from "../story/label-wordings.ts";
 export { isCall } from "../story/call-spans.ts";

@@ -3,6 +3,7 @@ import type { Micros } from "../base/units.ts";
 import { isFault, type RunScene } from "../trace/view.ts";
 import { always, violatedAt } from "./claims.ts";
 import { not } from "./facts.ts";
+import { isPartOfSiteEvent } from "./narrator/faults.ts";
 import { HANDOVER, stopsByItself } from "./narrator/locks.ts";
 import { narrate, type NarratedName } from "./narrator/narrate.ts";
 import type { Aside } from "./aside.ts";
@@ -75,8 +76,9 @@ function onceShown(event: RunScene, { store }: Replay): RunScene {
 
 function changesLock(event: RunScene, { account, userActions }: Replay): boolean {
   const { what, at } = event;
+  if (isPartOfSiteEvent(event, account)) return false;
   // The story's own crash still happens, and would otherwise seem to follow from the user's action.
-  if (what === "crashed") return userActions.every((action) => action.at !== at);
+  if (what === "crashed" || what === "site-lost") return userActions.every((action) => action.at !== at);
   if (what === "lock-let-go") return stopsByItself(event, account);
   if (what !== "lock-expired") return OF_LOCK.includes(what);
   // The next client's scene says that the lease has expired.
@@ -86,7 +88,7 @@ function changesLock(event: RunScene, { account, userActions }: Replay): boolean
 /** The action itself, and then the election or failover that follows it. */
 function asidesOf({ at, command }: RecordedAction, replay: Replay): Aside[] {
   const { account } = replay;
-  const event = account.events.find((one) => one.at === at && isFault(one));
+  const event = account.events.find((one) => one.at === at && isFault(one) && !isPartOfSiteEvent(one, account));
   const isAtClient = event !== undefined && replay.programs.some(({ id }) => id === event.process);
   const ofClient = isAtClient && asideOf(event, replay, "lock", true);
   if (ofClient) return [ofClient];

@@ -1,6 +1,7 @@
-/** The names that an author gives a run's parts, such as "etcd-2" for n2. They are drawn beside the short names. */
+/** The names that an author gives a run's parts, such as "etcd-2" for n2. They are drawn beside the parts' own names. */
 import { NAME_LENGTH_MAX, type NameProblem, nameProblem } from "../trace/name-problem.ts";
 import { processName } from "../trace/names.ts";
+import type { TopologyView } from "../trace/topology.ts";
 import { hasFile } from "./facts.ts";
 import type { Replay } from "./replay.ts";
 import type { PartLabels } from "./story.ts";
@@ -24,14 +25,16 @@ export function labelledParts(replay: Replay): string[] {
   return [...Array.from(ids, processName), ...(lab !== undefined && hasFile(replay) ? ["file"] : [])];
 }
 
-/** Why a part cannot have this label beside the others. An empty label stands for none. */
+/** Why a part cannot have this label beside the others, and beside the members' names. An empty label stands for none. */
 export function labelProblem(
   part: string,
   label: string,
   labels: PartLabels,
   parts: readonly string[],
+  topology?: TopologyView,
 ): NameProblem | null {
-  const reserved = parts.filter((name) => !UNRESERVED.test(name));
+  const given = Object.entries(topology?.names ?? {}).flatMap(([id, { full }]) => (id === part ? [] : full));
+  const reserved = [...parts.filter((name) => !UNRESERVED.test(name)), ...given];
   return nameProblem(part, label, labels, reserved);
 }
 
@@ -51,7 +54,8 @@ export function withValidLabels<Story extends { readonly labels?: PartLabels | u
   const labels: Record<string, string> = {};
   for (const part of parts) {
     const label = story.labels[part]?.trim() ?? "";
-    if (label !== "" && labelProblem(part, label, labels, parts) === null) labels[part] = label;
+    if (label !== "" && labelProblem(part, label, labels, parts, replay.account.topology) === null)
+      labels[part] = label;
   }
   return { ...story, labels };
 }

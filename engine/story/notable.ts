@@ -12,6 +12,8 @@ export interface NotableEvent {
   readonly text?: Localized | undefined;
   /** One of `highlightsOf(replay)`. */
   readonly highlight?: string;
+  /** The event is the loss or the return of a site. */
+  readonly isOfSite?: true;
   readonly rank: NonNullable<Narration["rank"]>;
 }
 
@@ -41,11 +43,19 @@ function captionsOf(account: Account): NotableEvent[] {
   return account.events.flatMap((event) => {
     const { title: heading, text, rank, highlight: part } = narrate(event, account) ?? {};
     const { at, process } = event;
-    const isOnStage = process !== null && (isLab || account.servers.includes(process));
-    const highlight = part ?? (isOnStage ? nameIn(account, process) : undefined);
+    // A highlight is stored, so it has a member's id and not its name.
+    const server = account.servers.find((id) => id === process);
+    const highlight = part ?? server ?? (isLab && process !== null ? nameIn(account, process) : undefined);
     return heading === undefined || rank === undefined
       ? []
-      : { at, heading, text, rank, ...(highlight && { highlight }) };
+      : {
+          at,
+          heading,
+          text,
+          rank,
+          ...(highlight && { highlight }),
+          ...(event.what.startsWith("site-") && { isOfSite: true }),
+        };
   });
 }
 

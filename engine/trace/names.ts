@@ -1,3 +1,5 @@
+import type { ProcessId } from "../bus/command.ts";
+
 /** The display name of a lab client: c1 is A, c27 is AA. */
 export function clientName(id: string): string {
   let n = Number(id.slice(1));
@@ -9,6 +11,10 @@ export function clientName(id: string): string {
 
 /** The display name of any process. A server is shown by its id. */
 export const processName = (id: string): string => (id.startsWith("c") ? clientName(id) : id);
+
+/** The label of a membership entry, such as "add learner n4, remove n2", in which each step ends in a member's id. */
+export const namedChange = (label: string, nameOf: (id: ProcessId) => string): string =>
+  label.replaceAll(/n\d+(?=,|$)/g, (id) => nameOf(id as ProcessId));
 
 /** A value that a program has built from its client's id, such as the owner `c2/476d`, with the client's name instead. */
 export const withClientNames = (value: string): string =>

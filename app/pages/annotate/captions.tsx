@@ -1,6 +1,7 @@
 /** The list of captions, with the fields of the selected one, and the suggestions. */
 import { type ReactNode, useEffect, useRef } from "react";
 import { ANNOTATION_LIMITS, type CaptionView, highlightsOf } from "../../../engine/api/annotate.ts";
+import { nameIn } from "../../../engine/index.ts";
 import { inMicros } from "../../../engine/index.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
@@ -102,7 +103,9 @@ function CaptionFields({ caption, n, isPoster }: FieldsProps) {
   });
   const nameOf = (part: string): string =>
     messages.parts[part] ??
-    (replay.servers.some((server) => server.id === part) ? messages.server(part) : messages.client(part));
+    (replay.servers.some((server) => server.id === part)
+      ? messages.server(nameIn(replay.account, part, "title"))
+      : messages.client(part));
   const views = viewsOf(replay, editor.state.playback.story.spec);
   const shown = shownView(caption, draft, views);
   const remove = (): void => {

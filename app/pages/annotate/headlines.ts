@@ -10,6 +10,8 @@ import { inMicros, type Micros } from "../../../engine/index.ts";
 import { instantsOf, type Replay } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";
 import { localize } from "../../i18n/messages.ts";
+import { shorten } from "../../shared/shorten.ts";
+import type { Mirror } from "../../shared/view/mirror.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
 import type { Headline } from "../../views/picture/headline/rule.ts";
 import { stated } from "../../views/picture/headline/stated.ts";
@@ -23,6 +25,7 @@ export interface Suggestion {
   readonly rank: NotableEvent["rank"];
   /** It has an event's words, and not the headline's. */
   readonly isEvent?: true;
+  readonly isOfSite?: boolean;
 }
 
 /** In seconds on the story's clock. */
@@ -40,15 +43,15 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
   const span = { from: inMicros(start) - 1, to: inMicros(end) };
   const onClock = (at: Micros): number => Math.min(end, Math.max(start, secondsAt(at)));
   const events = new Map<number, Suggestion>();
-  for (const { at, heading, text, highlight, rank } of notableEvents(replay, span, SAMPLES_MAX)) {
+  for (const { at, heading, text, highlight, rank, isOfSite = false } of notableEvents(replay, span, SAMPLES_MAX)) {
     const { lang } = language;
     const caption = {
       at: onClock(at),
-      heading: localize(heading, lang),
-      text: text && localize(text, lang),
+      heading: shorten(localize(heading, lang), ANNOTATION_LIMITS.heading),
+      text: text && textWithinLimit(localize(text, lang)),
       highlight,
     };
-    const event: Suggestion = { caption, rank, isEvent: true };
+    const event: Suggestion = { caption, rank, isEvent: true, isOfSite };
     const rival = events.get(caption.at);
     if (rival === undefined || byRank(event, rival) <= 0) events.set(caption.at, event);
   }
@@ -61,10 +64,13 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
   return [...times]
     .toSorted((a, b) => a - b)
     .flatMap((at) => {
-      const headline = headlineAt(replay, inMicros(at), language);
+      const view = viewAt(replay, inMicros(at));
+      const headline = headlineOf(view, language);
+      // The digits and dots of a host name would be taken for a count and for the end of a sentence.
+      const { title } = replay.account.topology ? headlineOf(withoutNames(view), language) : headline;
       const event = events.get(at);
       // A headline that only counts, such as the votes that are missing, is suggested once.
-      const counted = headline.title.replaceAll(/\b\d+\b/g, "");
+      const counted = title.replaceAll(/\b\d+\b/g, "");
       // A lock's state is the same news with and without its queue, which a member's fault moves into the title.
       const wording = headline.topic === "lock" ? counted.replace(/[.。].*/, "") : counted;
       const isNews = wording !== before;
@@ -76,8 +82,11 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
     });
 }
 
-function headlineAt(replay: Replay, at: Micros, language: Language): Headline {
-  const view = viewAt(replay, at);
+const withoutNames = (view: Mirror): Mirror => ({ ...view, topology: { ...view.topology, names: {} } });
+
+const textWithinLimit = (text: string): string | undefined => (text.length > ANNOTATION_LIMITS.text ? undefined : text);
+
+function headlineOf(view: Mirror, language: Language): Headline {
   const { stack, headline } = drawnSystemOf(view);
   const incident = freshIncident(view, language)?.write ?? null;
   return headline(view, language, { chain: incident === null ? stack(view, language).chain : null, incident });
@@ -95,13 +104,14 @@ function suggestionOf(
   if (title.length > ANNOTATION_LIMITS.heading) return null;
   const isFault = event?.rank === "fault";
   const isAlarm = topic === "alarm" || topic === "saved";
+  const isStated = event?.isOfSite === true && (title + detail).includes(event.caption.heading);
   // A headline states the effect of a fault, so the text names the fault.
-  const text = [isFault && event.caption.heading, detail].filter(Boolean).join(LOCK_MESSAGES[lang].space);
+  const text = [isFault && !isStated && event.caption.heading, detail].filter(Boolean).join(LOCK_MESSAGES[lang].space);
   return {
     caption: {
       at,
       heading: title,
-      text: text.length > ANNOTATION_LIMITS.text ? undefined : text,
+      text: textWithinLimit(text),
       highlight: event?.caption.highlight ?? (isAlarm ? "lock" : undefined),
     },
     rank: isFault ? "fault" : isAlarm ? "violation" : topic === "lock" ? "routine" : "change",

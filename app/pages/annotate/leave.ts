@@ -8,7 +8,8 @@ import { describeProblems } from "./problems.tsx";
 /** Opens the draft on another page. Back returns to the editor. */
 export function leaveFor(page: OwnPage, editor: Editor): void {
   const messages = EDITOR_MESSAGES[currentLang()];
-  const problems = describeProblems(editor.state.draft, messages);
+  const { draft, playback } = editor.state;
+  const problems = describeProblems(draft, messages, playback.state.replay.account);
   if (problems !== null && !confirm(`${problems}\n\n${messages.continueAnyway}`)) return;
   editor
     .publish()

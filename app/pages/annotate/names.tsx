@@ -2,6 +2,7 @@
 import { useRef, useState } from "react";
 import { labelledParts, labelProblem } from "../../../engine/api/annotate.ts";
 import { NAME_LENGTH_MAX, type NameProblem } from "../../../engine/api/topology.ts";
+import { nameIn } from "../../../engine/index.ts";
 import { defineMessages } from "../../i18n/messages.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
@@ -13,7 +14,7 @@ import css from "./names.module.css";
 const MESSAGES = defineMessages({
   en: {
     names: "Names",
-    help: `A label stands beside the short name, and has up to ${NAME_LENGTH_MAX} characters.`,
+    help: `A label stands beside the part’s name, and has up to ${NAME_LENGTH_MAX} characters.`,
     resource: "Resource",
     server: (name: string) => `Server ${name}`,
     sentinel: (name: string) => `Sentinel ${name}`,
@@ -23,10 +24,11 @@ const MESSAGES = defineMessages({
     unprintable: "Remove the control characters.",
     repeated: (other: string) => `${other} has this label. Choose another.`,
     shortName: (other: string) => `This is the short name of another part: ${other}.`,
+    memberName: "Another member has this name. Choose another label.",
   },
   zh: {
     names: "名称",
-    help: `标签显示在短名称旁边，最多 ${NAME_LENGTH_MAX} 个字符。`,
+    help: `标签显示在名称旁边，最多 ${NAME_LENGTH_MAX} 个字符。`,
     resource: "共享资源",
     server: (name: string) => `服务器 ${name}`,
     sentinel: (name: string) => `哨兵 ${name}`,
@@ -36,6 +38,7 @@ const MESSAGES = defineMessages({
     unprintable: "请删除控制字符。",
     repeated: (other: string) => `这个标签已用于${other}，请换一个。`,
     shortName: (other: string) => `这是另一个部分的短名称：${other}。`,
+    memberName: "这是另一个成员的名称，请换一个标签。",
   },
 });
 
@@ -47,16 +50,20 @@ export function Names() {
   /** The label that the focused field had before this visit. */
   const before = useRef("");
   const parts = labelledParts(replay);
+  const { account } = replay;
   const [opensAtFirst] = useState(() => parts.some((part) => typed?.[part] !== undefined));
 
   const titleOf = (part: string): string => {
     if (part === "file") return messages.resource;
     if (/^s\d$/.test(part)) return messages.sentinel(part);
     if (/^t\d$/.test(part)) return messages.terminal(part);
-    return replay.servers.some(({ id }) => id === part) ? messages.server(part) : messages.client(part);
+    return replay.servers.some(({ id }) => id === part)
+      ? messages.server(nameIn(account, part, "title"))
+      : messages.client(part);
   };
   const textOf = (part: string): string => typed?.[part] ?? labels[part] ?? "";
   const reasonFor = (problem: NameProblem, text: string): string => {
+    if ("other" in problem && !parts.includes(problem.other)) return messages.memberName;
     if ("other" in problem)
       return problem.is === "repeated" ? messages.repeated(titleOf(problem.other)) : messages.shortName(problem.other);
     return problem.is === "too-long" ? messages.tooLong(text.length) : messages.unprintable;
@@ -69,7 +76,7 @@ export function Names() {
       const text = part === changed ? value : textOf(part);
       // The first letters of a refused label were valid while it was typed, and must not be published instead.
       const wanted = part === changed ? [text.trim(), before.current, ""] : [text.trim()];
-      const label = wanted.find((one) => labelProblem(part, one, next, parts) === null);
+      const label = wanted.find((one) => labelProblem(part, one, next, parts, account.topology) === null);
       if (label === "") delete next[part];
       else if (label !== undefined) next[part] = label;
       refused = withTyped(refused, part, text === (next[part] ?? "") ? undefined : text);
@@ -86,7 +93,7 @@ export function Names() {
       <div className={css["fields"]}>
         {parts.map((part) => {
           const text = textOf(part);
-          const problem = labelProblem(part, text.trim(), labels, parts);
+          const problem = labelProblem(part, text.trim(), labels, parts, account.topology);
           return (
             <TextField
               key={part}

@@ -13,6 +13,8 @@ interface Row {
   readonly edge?: Edge;
   readonly title: Localized;
   readonly text: Localized;
+  /** Only a user's own story has it, and there braces are plain text. */
+  readonly moment?: unknown;
   /** Its place in the chapter on screen. A scene of another run has none. */
   readonly place?: number;
 }
@@ -62,7 +64,9 @@ export function SceneList() {
             >
               <SceneNumber n={index === null ? null : index + 1} edge={edge} present={isCurrent} />{" "}
               {/* Who leads in another run is not known until that run is simulated. */}
-              {place === undefined ? label.replace("{leader}", LESSON_MESSAGES[strings.lang].leader) : label}
+              {place === undefined && !row.moment
+                ? label.replace("{leader}", LESSON_MESSAGES[strings.lang].leader)
+                : label}
             </button>
             {place !== undefined && place < now && <p>{strings.of(text)}</p>}
           </li>

@@ -1,4 +1,5 @@
 /** Lists the events that the next key press will play, for the speaker's window. */
+import { nameIn } from "../../../engine/index.ts";
 import {
   layOut,
   type PartLabels,
@@ -34,14 +35,19 @@ function namedBands(
   const source = { account: replay.account, end: openBandsEnd(replay), messages: LANE_MESSAGES[lang] };
   return withResourceLabel(replayLanes(replay, lang), labels).flatMap((lane): Pick<TimelineLane, "name" | "bands">[] =>
     lane.of === "cluster"
-      ? replay.account.servers.map((name) => ({ name, bands: processBands(source, name) }))
+      ? replay.account.servers.map((id) => ({
+          name: nameIn(replay.account, id, "short"),
+          bands: processBands(source, id),
+        }))
       : [lane],
   );
 }
 
 function eventsOf(name: string, { from, to, kind, label }: LaneBand, strings: StoryStrings) {
   const talkStrings = TALK_MESSAGES[strings.lang];
-  const text = kind === "stale-write" ? talkStrings.lost : label.includes(name) ? label : `${name}: ${label}`;
+  // A short name may occur in the word for a fault by chance.
+  const isNamed = label.includes(name) && !["down", "paused", "isolated", "partitioned"].includes(kind);
+  const text = kind === "stale-write" ? talkStrings.lost : isNamed ? label : `${name}: ${label}`;
   return [
     ...(label === "" ? [] : [{ at: from, text, isAnomaly: kind.startsWith("stale-") }]),
     ...(kind === "paused" || kind === "down" ? [{ at: to, text: talkStrings.ends[kind](name), isAnomaly: false }] : []),

@@ -17,10 +17,11 @@ test("a bad label stays in its field with the reason, and readers get the good o
   await second.blur();
   await second.focus();
   await second.press("End");
-  await second.pressSequentially(" in Frankfurt");
-  await expect(second).toHaveValue("etcd-2 in Frankfurt");
+  const place = " in Frankfurt".repeat(5);
+  await second.pressSequentially(place);
+  await expect(second).toHaveValue(`etcd-2${place}`);
   await expect(second).toHaveAttribute("aria-invalid", "true");
-  await expect(second).toHaveAccessibleDescription("Use at most 12 characters. This has 19.");
+  await expect(second).toHaveAccessibleDescription("Use at most 63 characters. This has 71.");
   await expect(preview.getByText("etcd-2", { exact: true })).toBeVisible();
   await second.fill("etcd-1");
   await expect(second).toHaveAccessibleDescription("Server n1 has this label. Choose another.");

@@ -1,8 +1,12 @@
 /** Faults and repairs: the action, and then what it means for a client or for the cluster's quorum. */
 import { type Micros, MS } from "../../base/units.ts";
+import { type Account, nameIn } from "../../trace/account.ts";
+import type { NameForm } from "../../trace/topology.ts";
+import type { Note } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";
 import type { Localized } from "../story.ts";
-import { type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
+import { namedList, type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
+import { PRESENT, sentence, siteLost } from "./phrases.ts";
 
 interface Fault extends Pick<Narration, "related"> {
   /** The title if the user did it, and otherwise. */
@@ -11,8 +15,22 @@ interface Fault extends Pick<Narration, "related"> {
   readonly claim?: Fact;
 }
 
-function fault({ byUser, quorum, account, process }: Narrated, { titles, text, claim, related }: Fault): Narration {
-  const status = quorum ? quorumText(quorum) : null;
+/** Whether a crash or a restart belongs to the loss or the return of a site, which is an event of its own. */
+export function isPartOfSiteEvent({ what, at, process, figures }: Note, { events, topology }: Account): boolean {
+  if (what === "crashed") return figures["site"] !== undefined;
+  if (what !== "restarted" || process === null) return false;
+  const site = topology?.sites.find(({ members, clients }) => members.includes(process) || clients.includes(process));
+  return (
+    site !== undefined &&
+    events.some((one) => one.what === "site-restored" && one.at === at && one.figures["site"] === site.name)
+  );
+}
+
+function fault(event: Narrated, { titles, text, claim, related }: Fault): Narration {
+  const { byUser, quorum, account, process, nameOf } = event;
+  // The site's event has the caption. It also has the quorum, which here counts only some of the site's members.
+  if (isPartOfSiteEvent(event, account)) return { title: titles[1], text };
+  const status = quorum ? quorumText(quorum, nameOf) : null;
   // A replay follows the servers and a lab's programs, so nothing can be claimed about other processes.
   const isFollowed =
     process === null || account.servers.includes(process) || !["register", "store"].includes(account.subject);
@@ -40,6 +58,9 @@ const onOrOff = (setting: unknown): Localized => (setting === "true" ? ["on", "�
 
 const absoluteSeconds = (time: Micros): number => Math.round(Math.abs(time) / MS) / 1_000;
 const rounded = (value: number): number => (value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
+
+/** A title that lists every member must still fit a caption's heading. */
+const SIDES_LENGTH_MAX = 64;
 
 export const FAULTS = {
   crashed: (event) =>
@@ -84,6 +105,20 @@ export const FAULTS = {
       text: ["It continues where it stopped, as if no time had passed.", "它从停下的地方继续执行，仿佛时间没有流逝。"],
       claim: { is: "runs", who: event.who },
     }),
+  "site-lost"(event) {
+    const site = String(event.figures["site"]);
+    return fault(event, {
+      titles: [[`You cut the power to ${site}.`, `你让 ${site} 断电了。`], sentence(siteLost(site, PRESENT))],
+      text: ["Its members and clients are down.", "它的成员和客户端都已宕机。"],
+      related: ["minority", "crash-the-leader"],
+    });
+  },
+  // The event precedes the restarts, so its quorum is already out of date.
+  "site-restored": ({ byUser, figures: { site } }) => ({
+    title: byUser ? [`You brought ${site} back.`, `你恢复了 ${site}。`] : [`${site} is back.`, `${site} 恢复了。`],
+    text: ["Its members restart with only what was on their disks.", "它的成员重启，只剩下磁盘上的内容。"],
+    rank: "fault",
+  }),
   "cut-off": (event) =>
     fault(event, {
       titles: [
@@ -104,7 +139,12 @@ export const FAULTS = {
       claim: { is: "not", fact: { is: "unreachable", who: event.who } },
     }),
   partitioned(event) {
-    const { groups } = event.figures;
+    const sidesIn = (form: NameForm): string =>
+      String(event.figures["groups"])
+        .split(" | ")
+        .map((side) => namedList(side, (id) => nameIn(event.account, id, form)))
+        .join(" | ");
+    const groups = sidesIn(sidesIn("short").length <= SIDES_LENGTH_MAX ? "short" : "disc");
     return fault(event, {
       titles: [
         [`You partitioned the cluster: ${groups}.`, `你制造了分区：${groups}。`],

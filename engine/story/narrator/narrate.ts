@@ -1,6 +1,7 @@
 /** The one narrator: it words the account's events for sandboxes, stories, captions, the search and the command line. */
 import type { ProcessId } from "../../bus/command.ts";
 import { type Account, nameIn } from "../../trace/account.ts";
+import type { NameForm } from "../../trace/topology.ts";
 import { ENSEMBLE } from "./ensemble.ts";
 import { FAULTS } from "./faults.ts";
 import { LOCKS } from "./locks.ts";
@@ -20,8 +21,13 @@ export function narrate(
   account: Account,
   byUser = false,
 ): Narration | null {
-  const nameOf: Narrated["nameOf"] = (id) => nameIn(account, String(id ?? ""));
   const who = event.process as ProcessId;
   const word = (account.isEnsemble && ENSEMBLE[event.what]) ?? (NARRATIONS as Narrations)[event.what];
-  return word?.({ ...event, account, who, name: nameOf(who), nameOf, byUser }) ?? null;
+  const wordIn = (form: NameForm): Narration | null => {
+    const nameOf: Narrated["nameOf"] = (id) => nameIn(account, String(id ?? ""), form);
+    return word?.({ ...event, account, who, name: nameOf(who), nameOf, byUser }) ?? null;
+  };
+  const narration = wordIn("full");
+  // A title has less room for the members' names than the text below it.
+  return narration && account.topology ? { ...narration, title: (wordIn("title") ?? narration).title } : narration;
 }

@@ -3,6 +3,7 @@ import type { Account } from "../../trace/account.ts";
 import type { Note, QuorumView } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";
 import type { Localized } from "../story.ts";
+import type { Namer } from "./phrases.ts";
 
 /** One event in words. The title describes one instant, so it cannot become false. */
 export interface Narration {
@@ -26,6 +27,7 @@ export interface Narrated extends Note {
   readonly account: Account;
   readonly who: ProcessId;
   readonly name: string;
+  /** It gives a member's name in the form that suits a title or a text, whichever is being worded. */
   readonly nameOf: (id: Note["figures"][string] | undefined) => string;
   /** True if this user caused the event, rather than a story or the author of a shared link. */
   readonly byUser: boolean;
@@ -40,21 +42,27 @@ export function sentences(...all: readonly (Localized | false | null | undefined
   return given.length === 0 ? undefined : [given.map(([en]) => en).join(" "), given.map(([, zh]) => zh).join("")];
 }
 
+/** Names the members of a note's list, which has spaces between their ids. A name may have spaces of its own. */
+export function namedList(ids: Note["figures"][string] | undefined, nameOf: Namer): string {
+  const names = String(ids)
+    .split(" ")
+    .map((id) => nameOf(id as ProcessId));
+  return names.join(" ") === ids ? ids : names.join(", ");
+}
+
 export const goalName = ({ subject }: Account): Localized =>
   subject === "lead" ? ["the job", "任务"] : ["the lock", "锁"];
 
 /** Whether the cluster can commit, and the facts that the text states. */
-export function quorumText({
-  leader,
-  together,
-  all,
-  needs,
-}: QuorumView): Required<Pick<Narration, "claims">> & { readonly text: Localized } {
+export function quorumText(
+  { leader, together, all, needs }: QuorumView,
+  nameOf: Namer,
+): Required<Pick<Narration, "claims">> & { readonly text: Localized } {
   if (leader !== null)
     return {
       text: [
-        `${leader} leads. With ${together} of ${all} it has a quorum.`,
-        `${leader} 是领导者。${all} 台中有 ${together} 台在一起，构成多数派。`,
+        `${nameOf(leader)} leads. With ${together} of ${all} it has a quorum.`,
+        `${nameOf(leader)} 是领导者。${all} 台中有 ${together} 台在一起，构成多数派。`,
       ],
       claims: [
         { is: "leads", who: leader },

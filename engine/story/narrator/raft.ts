@@ -1,10 +1,11 @@
 /** Elections, failovers, log repair and changes of membership. */
-import { holdAt, nameIn, spansAt } from "../../trace/account.ts";
+import { holdAt, spansAt } from "../../trace/account.ts";
 import { causeAt } from "../../trace/election-cause.ts";
+import { namedChange } from "../../trace/names.ts";
 import type { Localized } from "../story.ts";
 import { causeWords } from "./causes.ts";
 import { PAST } from "./phrases.ts";
-import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
+import { namedList, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
   "pre-votes-won": ["A majority granted its pre-vote.", "多数派同意了它的预投票。"],
@@ -12,12 +13,13 @@ const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
   "leadership-transfer": ["The leader is transferring leadership to it.", "领导者正把领导权移交给它。"],
 };
 
-function campaign({ who, at, account, quorum, figures: { rule, waited } }: Narrated, title: Localized): Narration {
+function campaign({ who, at, account, quorum, nameOf, figures }: Narrated, title: Localized): Narration {
+  const { rule, waited } = figures;
   const [after, afterZh] =
     waited === undefined ? ["", ""] : [` after ${waited} ms without a heartbeat`, `${waited} ms 没有收到心跳，`];
   const { needs, all = 1 } = quorum ?? {};
   const cause = rule === "election-timeout" ? causeAt(account.cost.causes, at, who) : undefined;
-  const why = cause && causeWords(cause, PAST, (id) => nameIn(account, id));
+  const why = cause && causeWords(cause, PAST, nameOf);
   const text = sentences(
     rule === "election-timeout"
       ? [`Its election timer fired${after}.`, `${afterZh}它的选举计时器到期了。`]
@@ -57,26 +59,26 @@ export const RAFT = {
     claims: [{ is: "asks", who }],
     related: ["minority", "pre-vote"],
   }),
-  "vote-refused": ({ name, who, figures: { rule, for: candidate } }) =>
+  "vote-refused": ({ name, who, nameOf, figures: { rule, for: candidate } }) =>
     rule !== "log-up-to-date"
       ? null
       : {
-          title: [`${name} refuses to vote for ${candidate}.`, `${name} 拒绝给 ${candidate} 投票。`],
+          title: [`${name} refuses to vote for ${nameOf(candidate)}.`, `${name} 拒绝给 ${nameOf(candidate)} 投票。`],
           text: [
-            `${candidate}’s log is less up to date than its own (§5.4.1).`,
-            `${candidate} 的日志不如它的新（§5.4.1）。`,
+            `${nameOf(candidate)}’s log is less up to date than its own (§5.4.1).`,
+            `${nameOf(candidate)} 的日志不如它的新（§5.4.1）。`,
           ],
           claims: [{ is: "refuses-vote", who, rule }],
           related: ["vote-refused"],
         },
-  "vote-ignored": ({ name, who, figures: { leader, for: candidate } }) => ({
-    title: [`${name} ignores ${candidate}’s vote request.`, `${name} 忽略了 ${candidate} 的投票请求。`],
+  "vote-ignored": ({ name, who, nameOf, figures: { leader, for: candidate } }) => ({
+    title: [`${name} ignores ${nameOf(candidate)}’s vote request.`, `${name} 忽略了 ${nameOf(candidate)} 的投票请求。`],
     text:
       leader === who
         ? [`${name} is itself the leader.`, `${name} 自己就是领导者。`]
         : [
-            `It heard from the leader, ${leader}, less than an election timeout ago.`,
-            `不到一个选举超时之前，它还收到过领导者 ${leader} 的消息。`,
+            `It heard from the leader, ${nameOf(leader)}, less than an election timeout ago.`,
+            `不到一个选举超时之前，它还收到过领导者 ${nameOf(leader)} 的消息。`,
           ],
   }),
   "became-leader"({ name, who, at, account, nameOf, figures: { term } }) {
@@ -140,15 +142,16 @@ export const RAFT = {
         ]),
   // Every member adopts a higher term, but only a leader that does so is a notable event, and so has a quorum field.
   "higher-term"(event) {
-    const { from, term } = event.figures;
+    const { nameOf, figures } = event;
+    const { from, term } = figures;
     if (event.quorum === undefined) return null;
     return stepsDown(event, [
-      `It sees term ${term} from ${from}, which is higher than its own.`,
-      `它从 ${from} 得知任期 ${term}，比自己的任期新。`,
+      `It sees term ${term} from ${nameOf(from)}, which is higher than its own.`,
+      `它从 ${nameOf(from)} 得知任期 ${term}，比自己的任期新。`,
     ]);
   },
-  "transfer-started": ({ name, figures: { to } }) => ({
-    title: [`${name} begins to hand over to ${to}.`, `${name} 开始把领导权移交给 ${to}。`],
+  "transfer-started": ({ name, nameOf, figures: { to } }) => ({
+    title: [`${name} begins to hand over to ${nameOf(to)}.`, `${name} 开始把领导权移交给 ${nameOf(to)}。`],
     text: [
       "It takes no writes meanwhile. Its successor need not wait for a timer.",
       "在此期间它不接受写入。继任者不必等计时器到期。",
@@ -170,18 +173,23 @@ export const RAFT = {
     rank: "routine",
     related: ["log-repair", "figure-8"],
   }),
-  "conf-switched": ({ name, figures: { change, voters, learners } }) => ({
-    title: [
-      `${name} applies the membership change${change ? ` “${change}”` : ""}.`,
-      `${name} 应用了成员变更${change ? `“${change}”` : ""}。`,
-    ],
-    text: sentences(
-      [`The voters are ${voters}.`, `有投票权的成员是 ${voters}。`],
-      Boolean(learners) && [
-        `${learners} ${String(learners).includes(" ") ? "are now learners" : "is now a learner"}.`,
-        `${learners} 现在是学习者。`,
+  "conf-switched"(event) {
+    const { name, nameOf, figures } = event;
+    const change = namedChange(String(figures["change"] ?? ""), nameOf);
+    const [voters, learners] = [namedList(figures["voters"], nameOf), namedList(figures["learners"], nameOf)];
+    return {
+      title: [
+        `${name} applies the membership change${change ? ` “${change}”` : ""}.`,
+        `${name} 应用了成员变更${change ? `“${change}”` : ""}。`,
       ],
-    ),
-    rank: "change",
-  }),
+      text: sentences(
+        [`The voters are ${voters}.`, `有投票权的成员是 ${voters}。`],
+        Boolean(figures["learners"]) && [
+          `${learners} ${String(figures["learners"]).includes(" ") ? "are now learners" : "is now a learner"}.`,
+          `${learners} 现在是学习者。`,
+        ],
+      ),
+      rank: "change",
+    };
+  },
 } satisfies Narrations;

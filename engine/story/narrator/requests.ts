@@ -83,30 +83,31 @@ export const REQUESTS = {
     related: ["stale-read"],
   }),
 
-  "call-sent": ({ name, figures, figures: { member, label } }) => ({
-    title: [`${name} asks ${member}: ${label}`, `${name} 向 ${member} 请求：${label}`],
+  "call-sent": ({ name, nameOf, figures, figures: { member, label } }) => ({
+    title: [`${name} asks ${nameOf(member)}: ${label}`, `${name} 向 ${nameOf(member)} 请求：${label}`],
     rank: "routine",
     related: relatedTo(figures),
   }),
-  "call-proposed": ({ name, who, figures, figures: { member, index } }) => ({
+  "call-proposed": ({ name, who, nameOf, figures, figures: { member, index } }) => ({
     title:
       member === who
         ? [`${name} appends the ${commandOf(figures)} to its log.`, `${name} 把 ${commandOf(figures)} 写入日志。`]
         : [
-            `${member} forwards the ${commandOf(figures)} to ${name}.`,
-            `${member} 把 ${commandOf(figures)} 转发给 ${name}。`,
+            `${nameOf(member)} forwards the ${commandOf(figures)} to ${name}.`,
+            `${nameOf(member)} 把 ${commandOf(figures)} 转发给 ${name}。`,
           ],
     text: [`${name} leads. Entry ${index} is not committed yet.`, `${name} 是领导者。条目 ${index} 尚未提交。`],
     claims: [{ is: "leads", who }],
   }),
-  "call-committed"({ who, figures, figures: { disks, label } }) {
-    const ids = String(disks).split(" ");
+  "call-committed"({ who, nameOf, figures, figures: { disks, label } }) {
+    const names = String(disks)
+      .split(" ")
+      .map((id) => nameOf(id));
+    const owners =
+      names.length === 1 ? `disk of ${names[0]}` : `disks of ${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
     return {
       title: [`The ${commandOf(figures)} is committed.`, `${commandOf(figures)} 已提交。`],
-      text: [
-        `It is on the ${ids.length === 1 ? "disk" : "disks"} of ${ids.join(", ").replace(/, (?=[^,]*$)/, " and ")}.`,
-        `它已写入 ${ids.join("、")} 的磁盘。`,
-      ],
+      text: [`It is on the ${owners}.`, `它已写入 ${names.join("、")} 的磁盘。`],
       // The leader gives a lease its id, so a grant's entry says more than its request.
       claims: String(label).startsWith("grant") ? [] : [{ is: "committed", who, entry: String(label) }],
     };
@@ -135,8 +136,8 @@ export const REQUESTS = {
     printed: FAILED,
     rank: "routine",
   }),
-  "call-lost": ({ figures: { member } }) => ({
-    title: [`No answer will come from ${member}.`, `${member} 不会再答复了。`],
+  "call-lost": ({ nameOf, figures: { member } }) => ({
+    title: [`No answer will come from ${nameOf(member)}.`, `${nameOf(member)} 不会再答复了。`],
     text: UNKNOWN,
     printed: FAILED,
     rank: "routine",

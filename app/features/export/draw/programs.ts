@@ -1,5 +1,5 @@
 /** Draws a lock run for exported images: each client's belief, the actual holder, and the file's contents. */
-import { clientName, isDown } from "../../../../engine/index.ts";
+import { clientName, givenName, isDown } from "../../../../engine/index.ts";
 import {
   CARDS_MAX,
   hasFile,
@@ -11,6 +11,7 @@ import {
 } from "../../../../engine/api/replay.ts";
 import { cellOf, type Rect, rect, type Shapes } from "../../../shared/draw/svg.ts";
 import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
+import { CARD_LETTERS, shortLabel } from "../../../views/story/stage/short-label.ts";
 import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";
 import { stringsFor } from "../../../views/stage/words/prizes.ts";
 import { fileAt, leaseFraction } from "../../../views/story/stage/file-state.ts";
@@ -88,8 +89,8 @@ function drawFactsAndServers(
   strip: Rect,
   gap: number,
 ): Shapes {
-  const { servers } = moment.replay;
-  const isLabelled = servers.some(({ id }) => moment.labels?.[id]);
+  const { servers, account } = moment.replay;
+  const isLabelled = servers.some(({ id }) => moment.labels?.[id] || givenName(account.topology, id));
   const serverWidth = isLabelled ? 130 : servers.length > 5 ? 50 : 74;
   const width = Math.min(strip.width * 0.55, servers.length * serverWidth);
   return [
@@ -112,7 +113,7 @@ function drawingOf({ strings }: DrawStyle, program: ProgramSnapshot, { replay, a
   return {
     name: clientName(id),
     title: strings.program(clientName(id)),
-    label: labels?.[clientName(id)],
+    label: shortLabel(labels, clientName(id), CARD_LETTERS[replay.programs.length > 2 ? "row" : "pair"]),
     fault: liveness === "paused" ? strings.roles.paused : isCutOff ? strings.split : null,
     says,
     verdict,

@@ -84,9 +84,9 @@ export function sandboxOf({ config }: RunSpec): "raft" | "etcd" | "locks" {
   return config.system === "etcd" ? "etcd" : "raft";
 }
 
-/** Null if parameters cannot describe the run: it has a user's program, real clients, given logs, or a lock that is not a case. */
+/** Null if parameters cannot describe the run: it has a user's program, real clients, given logs, names and sites, or a lock that is not a case. */
 function parametersOf({ view, source, externalClients }: RunInfo, spec: RunSpec): EmbedAttributes | null {
-  if (source !== undefined || externalClients !== undefined) return null;
+  if (source !== undefined || externalClients !== undefined || spec.config.topology !== undefined) return null;
   const { members, timing, lab, initialLogs } = spec.config;
   const screen = { sandbox: sandboxOf(spec), ...(view.stack === true && { stack: "1" }) };
   if (view.story !== undefined) return { ...screen, story: view.story };

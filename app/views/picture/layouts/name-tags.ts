@@ -2,6 +2,7 @@
  * Draws an author's labels as tags on the members' discs and the clients' cards. The layouts keep no room for them, so
  * each tag takes the first place on its part's edge where it hides nothing. Only stories load this code.
  */
+import { labelWordings } from "../../../../engine/api/replay.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";
 import { clearSpot, inkIn, obstacleAt } from "../scene/clearing.ts";
 import { marksIn } from "../marks/face-tree.ts";
@@ -12,7 +13,7 @@ import { type Anchor, type Mark, squareAt } from "../marks/marks.ts";
 import { badge, figure, words } from "../marks/pieces.ts";
 import type { SceneContent } from "../scene-content.ts";
 import type { Scene } from "../scene.ts";
-import { SIZE_MIN, type Type } from "../marks/text-fit.ts";
+import { SIZE_MIN, type Type, type Wordings } from "../marks/text-fit.ts";
 
 /** A point on the tag's middle line, and the most room that its text may take from there. */
 interface Spot extends Point {
@@ -30,8 +31,8 @@ const CUT = { step: 8, least: 24 };
 const LARGE_FROM = { disc: 64, card: 88 };
 const SIZE_LARGE = 15;
 
-/** Adds its box to `taken`. It is left out if not even its first letter has room. */
-function tagAt(scene: SceneContent, label: string, size: number, spots: readonly Spot[], taken: Box[]): Mark[] {
+/** Adds its box to `taken`. Only the last wording is cut short, and it is left out if not even its first letter has room. */
+function tagAt(scene: SceneContent, wordings: Wordings, size: number, spots: readonly Spot[], taken: Box[]): Mark[] {
   const { ruler, layout } = scene;
   const isClear = (box: Box): boolean =>
     box.x >= 0 &&
@@ -40,8 +41,12 @@ function tagAt(scene: SceneContent, label: string, size: number, spots: readonly
     box.y + box.height <= layout.height + MARGIN &&
     obstacleAt(centreOf(box), { width: box.width, height: box.height - 3 }, taken) === undefined;
   const wished: Type = { size, weight: 600 };
-  const whole = ruler.roomFor(label, wished);
-  for (let room = whole; room >= Math.min(whole, CUT.least); room -= CUT.step) {
+  const tries = wordings.flatMap((label, i) => {
+    const whole = ruler.roomFor(label, wished);
+    const cuts = i < wordings.length - 1 ? 0 : Math.max(0, Math.floor((whole - CUT.least) / CUT.step));
+    return Array.from({ length: cuts + 1 }, (_, cut) => ({ label, room: whole - cut * CUT.step }));
+  });
+  for (const { label, room } of tries) {
     const type = ruler.shrink(label, wished, room + 1);
     // Labels often differ only in their ends, such as "etcd-1" and "etcd-2".
     const piece = badge(words(ruler, label, type, "ink", { room, isKey: true }), {
@@ -63,17 +68,23 @@ function tagAt(scene: SceneContent, label: string, size: number, spots: readonly
 }
 
 /** The tag stands on the card's upper edge. */
-export function cardTag(scene: SceneContent, label: string | undefined, box: Box, taken: Box[]): Mark[] {
+export function cardTag(
+  scene: SceneContent,
+  label: string | undefined,
+  box: Box,
+  taken: Box[],
+  wordings?: Wordings,
+): Mark[] {
   if (!label) return [];
   const { x, y, width, height } = box;
   const spots = [y - 1, y + 2, y - 5].flatMap((down): Spot[] => [
     { x: x + width - 6, y: down, anchor: "end", room: width - 8 },
     { x: x + 6, y: down, anchor: "start", room: width - 8 },
   ]);
-  return tagAt(scene, label, height >= LARGE_FROM.card ? SIZE_LARGE : SIZE_MIN, spots, taken);
+  return tagAt(scene, wordings ?? [label], height >= LARGE_FROM.card ? SIZE_LARGE : SIZE_MIN, spots, taken);
 }
 
-function memberTag(scene: SceneContent, label: string, { disc, badge: term }: MemberFace, taken: Box[]): Mark[] {
+function memberTag(scene: SceneContent, wordings: Wordings, { disc, badge: term }: MemberFace, taken: Box[]): Mark[] {
   const { x, y } = centreOf(disc.box);
   const radius = disc.box.width / 2;
   const top = y - radius - 2;
@@ -84,7 +95,7 @@ function memberTag(scene: SceneContent, label: string, { disc, badge: term }: Me
     const room = lanes.length > 1 ? stair.x - 2 : Infinity;
     const heights = [top - 8, top - 13, top, y + radius + 7];
     const centred = heights.map((down): Spot => ({ x, y: down, anchor: "middle", room }));
-    return tagAt(scene, label, size, centred, taken);
+    return tagAt(scene, wordings, size, centred, taken);
   }
   const spots: Spot[] = [
     { x, y: top, anchor: "middle" },
@@ -100,7 +111,7 @@ function memberTag(scene: SceneContent, label: string, { disc, badge: term }: Me
     // Beyond the term, a tag no longer touches its disc.
     { x: Math.max(x + radius, term.box.x + term.box.width) + 2, y, anchor: "start" },
   ];
-  return tagAt(scene, label, size, spots, taken);
+  return tagAt(scene, wordings, size, spots, taken);
 }
 
 /** A crown comes and goes, and a tag should not move for it. */
@@ -119,7 +130,7 @@ export function withNameTags<Drawn extends Scene>(scene: Drawn, solids: readonly
     return {
       ...face,
       client: { ...client, label: withLabelText(client.label, label) },
-      stamp: { marks: [...stamp.marks, ...cardTag(scene, label, box, taken)] },
+      stamp: { marks: [...stamp.marks, ...cardTag(scene, label, box, taken, labelWordings(labels, client.name))] },
     };
   });
   taken.push(
@@ -137,7 +148,7 @@ export function withNameTags<Drawn extends Scene>(scene: Drawn, solids: readonly
     const label = labels[face.id];
     if (!label) return face;
     const others = raft.members.flatMap((one) => (one === face ? [] : one.disc.box));
-    const tag = memberTag(scene, label, face, [...taken, ...others]);
+    const tag = memberTag(scene, labelWordings(labels, face.id), face, [...taken, ...others]);
     taken.push(...tag.flatMap((mark) => (mark.is === "plate" ? mark.box : [])));
     return {
       ...face,

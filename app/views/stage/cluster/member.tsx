@@ -16,7 +16,7 @@ interface Props extends ComponentProps<"button"> {
 
 /** One member as a circle, whose outer ring is its election timer. With `left` and `top`, they are its centre. */
 export function MemberButton({ member, timer = 0, timerRef, small, ...button }: Props) {
-  const { id, look, role, term, termNumber, note, label } = member;
+  const { id, disc, look, role, term, termNumber, note, label } = member;
   return (
     <button
       type="button"
@@ -33,7 +33,7 @@ export function MemberButton({ member, timer = 0, timerRef, small, ...button }: 
         <circle className={css["body"]} r={hasCrown(look) ? 48 : 40} />
       </svg>
       {hasCrown(look) && <Crown />}
-      <b>{id}</b> <span>{role}</span>{" "}
+      <b>{disc}</b> <span>{role}</span>{" "}
       {term && (
         <small data-term={termNumber} style={{ "--term-hue": termHue(termNumber) }}>
           <i>{term}</i>

@@ -1,5 +1,13 @@
 /** Turns the state of a cluster into the view models of its members, for replays and live runs. */
-import { type ClusterState, isDown, type MemberState, placeIn, type ProcessId } from "../../../../engine/index.ts";
+import {
+  type ClusterState,
+  givenName,
+  isDown,
+  type MemberState,
+  placeIn,
+  type ProcessId,
+  type TopologyView,
+} from "../../../../engine/index.ts";
 import type { MemberStrings } from "./strings.ts";
 
 /** `isolated` is a leader that cannot reach a quorum. */
@@ -10,6 +18,8 @@ export const hasCrown = (look: MemberLook): boolean => look === "leader" || look
 
 export interface MemberModel {
   readonly id: ProcessId;
+  /** Its name in at most three characters. */
+  readonly disc: string;
   readonly look: MemberLook;
   /** The role, or the reason that the member is not running. */
   readonly role: string;
@@ -22,7 +32,12 @@ export interface MemberModel {
   readonly label: string;
 }
 
-export function memberModel(member: MemberState, cluster: ClusterState, strings: MemberStrings): MemberModel {
+export function memberModel(
+  member: MemberState,
+  cluster: ClusterState,
+  strings: MemberStrings,
+  topology?: TopologyView,
+): MemberModel {
   const { id, liveness, host } = member;
   const [state, place] = [roleIn(member, cluster), placeIn(cluster.conf, id)];
   const look = lookOf(member, cluster);
@@ -33,8 +48,18 @@ export function memberModel(member: MemberState, cluster: ClusterState, strings:
   const details = isDown(liveness)
     ? [role, term && strings.lastIn(term)]
     : [strings.roles[state], half, term, liveness === "paused" && role];
-  const note = look === "isolated" ? strings.lostQuorum : (half ?? voteText(member, cluster, strings));
-  return { id, look, role, term, termNumber: member.term, note, label: strings.label(id, details.filter(Boolean)) };
+  const note = look === "isolated" ? strings.lostQuorum : (half ?? voteText(member, cluster, strings, topology));
+  const { full = id, disc = id } = givenName(topology, id) ?? {};
+  return {
+    id,
+    disc,
+    look,
+    role,
+    term,
+    termNumber: member.term,
+    note,
+    label: strings.label(full, details.filter(Boolean)),
+  };
 }
 
 /** A learner is shown as one even before it has learned that itself. */
@@ -52,8 +77,15 @@ function lookOf(member: MemberState, cluster: ClusterState): MemberLook {
   return ["learner", "outside"].includes(roleIn(member, cluster)) ? "learner" : "follower";
 }
 
-function voteText({ role, liveness, votes, votedFor }: MemberState, { conf }: ClusterState, strings: MemberStrings) {
+function voteText(
+  { role, liveness, votes, votedFor }: MemberState,
+  { conf }: ClusterState,
+  strings: MemberStrings,
+  topology: TopologyView | undefined,
+): string | null {
   if ((role === "candidate" || role === "leader") && liveness === "running" && votes)
     return strings.votes(votes, conf.voters.length);
-  return role === "follower" && !isDown(liveness) && votedFor ? strings.votedFor(votedFor) : null;
+  return role === "follower" && !isDown(liveness) && votedFor
+    ? strings.votedFor(givenName(topology, votedFor)?.short ?? votedFor)
+    : null;
 }

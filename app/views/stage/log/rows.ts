@@ -5,6 +5,7 @@ import {
   type LogView,
   type MemberView,
   type Micros,
+  nameOf,
   placeIn,
   SECOND,
 } from "../../../../engine/index.ts";
@@ -83,8 +84,8 @@ function noteOn(member: MemberView, leader: MemberView | undefined, view: Mirror
   const from = Math.min(...appends.map(({ figures }) => Number(figures["prevIndex"]) + 1));
   if (upTo > lastIndex) return notes.inFlight(Math.max(from, lastIndex + 1), upTo);
   const [own, wanted] = [id, leader.id].map((owner) => cellAt(view.logs.get(owner), lastIndex));
-  if (own && wanted && own.term !== wanted.term) return notes.conflicts(leader.id);
-  if (!linked(view.cuts, leader.id, id)) return notes.cutOff(leader.id);
+  if (own && wanted && own.term !== wanted.term) return notes.conflicts(nameOf(view, leader.id, "short"));
+  if (!linked(view.cuts, leader.id, id)) return notes.cutOff(nameOf(view, leader.id, "short"));
   return leader.commit > lastIndex ? notes.behind(leader.commit - lastIndex) : null;
 }
 

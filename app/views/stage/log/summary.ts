@@ -1,5 +1,5 @@
 /** A member's log in one sentence, for screen readers. */
-import type { ProcessId } from "../../../../engine/index.ts";
+import { nameOf, type ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { everLed } from "../../../shared/view/facts.ts";
@@ -22,6 +22,7 @@ const MESSAGES = defineMessages({
 export function logSummary(view: Mirror, id: ProcessId, lang: Lang): string | undefined {
   const member = view.members.get(id);
   const last = view.logs.get(id)?.cells.at(-1);
-  if (member === undefined || last === undefined) return everLed(view) ? MESSAGES[lang].empty(id) : undefined;
-  return MESSAGES[lang].log(id, member.lastIndex, last.term, member.commit, member.applied);
+  const name = nameOf(view, id);
+  if (member === undefined || last === undefined) return everLed(view) ? MESSAGES[lang].empty(name) : undefined;
+  return MESSAGES[lang].log(name, member.lastIndex, last.term, member.commit, member.applied);
 }

@@ -6,6 +6,8 @@ import {
   type MemberView,
   type Micros,
   MS,
+  namedChange,
+  type ProcessId,
   type RequestStep,
 } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
@@ -65,7 +67,12 @@ const ENTRIES_SHOWN = 3;
 
 export const isSettled = ({ state }: EntryModel): boolean => state === "committed" || state === "durable";
 
-export function insideModel(facts: MemberFacts, lang: Lang): InsideModel {
+/** @param nameOf gives a member's full name */
+export function insideModel(given: MemberFacts, lang: Lang, nameOf = (id: ProcessId): string => id): InsideModel {
+  const cells = given.log.cells.map((cell) =>
+    cell.kind === "config" ? { ...cell, label: namedChange(cell.label, nameOf) } : cell,
+  );
+  const facts = { ...given, log: { ...given.log, cells } };
   const messages = INSIDE_MESSAGES[lang];
   const isOff = isDown(facts.liveness);
   const stopped = (line: string): Content => ({ isStopped: true, lines: [line] });
@@ -82,7 +89,7 @@ export function insideModel(facts: MemberFacts, lang: Lang): InsideModel {
   });
   const hasRecovered = !isOff && facts.isStarting && lastIndexOf(facts) === facts.durable;
   return {
-    label: messages.inside(facts.id),
+    label: messages.inside(nameOf(facts.id)),
     parts: [
       part("api", null, isOff ? stopped(messages.stopped) : apiOf(facts, messages)),
       part("raft", messages.propose, isOff ? stopped(messages.lost) : raftOf(facts, messages)),

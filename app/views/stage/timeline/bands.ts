@@ -63,9 +63,10 @@ export function processBands(source: BandSource, id: ProcessId): LaneBand[] {
 }
 
 function labelOf(span: SpanPart, { account, messages }: BandSource): string {
-  const { kind, process, from, term = 0, other, text = "", isPaused } = span;
+  const { kind, process, from, term = 0, other, text = "", site, isPaused } = span;
   const { subject } = account;
-  const name = nameIn(account, process);
+  const name = nameIn(account, process, "short");
+  if (site !== undefined) return messages.siteLost(site);
   switch (kind) {
     case "primary":
       return messages.primary(name);
@@ -87,7 +88,7 @@ function labelOf(span: SpanPart, { account, messages }: BandSource): string {
     case "value":
       return account.clients.some(({ id }) => id === process) ? messages.sees(observedText(account, text)) : text;
     default:
-      return other === undefined ? messages.states[kind] : messages.waitsFor(nameIn(account, other));
+      return other === undefined ? messages.states[kind] : messages.waitsFor(nameIn(account, other, "short"));
   }
 }
 

@@ -124,7 +124,7 @@ function claimsOf(account: Account, kind: SpanKind, end: Micros): Claim[] {
     .map(({ from, to, process, isPaused = false }) => ({
       from,
       to: to ?? end,
-      name: nameIn(account, process),
+      name: nameIn(account, process, "short"),
       isStale,
       isPaused,
     }));

@@ -1,5 +1,5 @@
 /** The one builder of lanes. Sandboxes, stories, images, the catalogue and the search all get theirs from an account. */
-import type { Account, Micros, ProcessId } from "../../../../engine/index.ts";
+import { type Account, givenName, type Micros, type ProcessId } from "../../../../engine/index.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { type BandSource, fileBands, markAt, processBands, requestBands } from "./bands.ts";
@@ -59,7 +59,7 @@ function abbreviate(name: string): string {
 
 /** One lane for all servers: which ones think that they lead, who campaigns while none does, and a cross at each fault. */
 export function clusterLane(source: BandSource): TimelineLane {
-  const { servers } = source.account;
+  const { servers, topology } = source.account;
   const bands = servers.flatMap((id) => processBands(source, id)).sort((a, b) => a.from - b.from);
   const leads = bands.filter(({ kind }) => kind === "leader" || kind === "primary");
   const stale = bands.filter(({ kind }) => kind === "stale-leader");
@@ -80,10 +80,13 @@ export function clusterLane(source: BandSource): TimelineLane {
   const faults = bands.flatMap(({ kind, from, label }) =>
     ["down", "isolated", "failure"].includes(kind) ? markAt(kind === "down" ? kind : "failure", from, label) : [],
   );
+  // The members of a lost site share one cross.
+  const marks = new Map(faults.map((mark) => [`${mark.kind} ${mark.from} ${mark.label}`, mark]));
+  const range = servers.length > 1 ? `n1–${servers.length}` : "n1";
   return {
     of: "cluster",
-    name: servers.length > 1 ? `n1–${servers.length}` : "n1",
-    bands: [...stale, ...roles, ...faults],
+    name: servers.some((id) => givenName(topology, id)) ? source.messages.cluster : range,
+    bands: [...stale, ...roles, ...marks.values()],
     main: false,
   };
 }

@@ -87,12 +87,12 @@ function named(
   target: FaultTarget,
   fault: "crash" | "restart" | "pause" | "resume",
 ): Offer {
-  return [FAULT_MESSAGES[strings.lang][fault](nameIn(replay.account, target.id)), commandFor(target, fault)];
+  return [FAULT_MESSAGES[strings.lang][fault](nameIn(replay.account, target.id, "short")), commandFor(target, fault)];
 }
 
 function isolation({ strings, replay, at }: Moment, target: FaultTarget): Offer {
   const applies = !isDown(target.liveness) && !isUnreachable(replay, target.id, at);
-  const label = FAULT_MESSAGES[strings.lang].isolate(nameIn(replay.account, target.id));
+  const label = FAULT_MESSAGES[strings.lang].isolate(nameIn(replay.account, target.id, "short"));
   return [label, applies ? cutOff(target.id, replay) : null];
 }
 
@@ -118,7 +118,7 @@ function serverCrash({ strings, replay, at }: Moment): Offer {
 /** The label of the button that answers a turn with this command. */
 export function commandLabel(command: Command, account: Account, lang: Lang): string {
   const messages = FAULT_MESSAGES[lang];
-  const name = nameIn(account, targetOf(command) ?? "");
+  const name = nameIn(account, targetOf(command) ?? "", "title");
   if (command.type === "crash" || command.type === "pause") return messages[command.type](name);
   return command.type === "cut" ? messages.isolate(name) : messages.heal;
 }

@@ -1,4 +1,4 @@
-import { nameIn, spansAt } from "../../../../engine/index.ts";
+import { lostSitesAt, nameIn, spansAt } from "../../../../engine/index.ts";
 import type { Replay } from "../../../../engine/api/replay.ts";
 import type { Lang } from "../../../i18n/lang.ts";
 import { type Band, bandsOf } from "../../stage/timeline/bar-bands.ts";
@@ -16,10 +16,14 @@ export function storyBands(replay: Replay, lang: Lang): readonly Band[][] {
   const spans = account.spans.filter(({ kind }) => FAULTS.some((fault) => fault === kind));
   const changes = [...new Set(spans.flatMap(({ from, to }) => [from, to ?? endsAt]))].sort((a, b) => a - b);
   const faults = changes.flatMap((from, i): Band | [] => {
-    const texts = FAULTS.flatMap((kind) => {
-      const names = spansAt({ spans }, from, kind).map(({ process }) => nameIn(account, process));
+    const lost = lostSitesAt(account, from).map(({ name }) => name);
+    const ofProcesses = FAULTS.flatMap((kind) => {
+      const names = spansAt({ spans }, from, kind).flatMap(({ process, site = "" }) =>
+        lost.includes(site) ? [] : nameIn(account, process, "short"),
+      );
       return names.length > 0 ? `${names.join(", ")} ${LANE_MESSAGES[lang].states[kind]}` : [];
     });
+    const texts = [...lost.map(LANE_MESSAGES[lang].siteLost), ...ofProcesses];
     return texts.length > 0 ? { from, to: changes[i + 1] ?? from, look: "stale", wordings: [texts.join(" · ")] } : [];
   });
   return [faults, leaders];

@@ -9,10 +9,14 @@ import { Crown } from "../../stage/cluster/member.tsx";
 import css from "./hosts.module.css";
 import { useServerClick } from "./server-click.ts";
 import sessionCss from "./sessions.module.css";
+import { shortLabel } from "./short-label.ts";
 import { useHighlight } from "./use-highlight.ts";
 import { useLabels } from "./use-labels.ts";
 
 /** Servers that hold no elections, each with its own copy of the lock. A click crashes or restarts one. */
+/** The letters that fit under a server. */
+const LABEL_LETTERS = 8;
+
 export function Hosts({ showsSessions }: { readonly showsSessions: boolean }) {
   const strings = useStoryStrings();
   const clickOn = useServerClick();
@@ -50,7 +54,7 @@ export function Hosts({ showsSessions }: { readonly showsSessions: boolean }) {
               hidden={runs && owner === undefined}
             />
             {role === "alone" ? null : <span> {displayState}</span>}
-            {labels[id] && <small>{labels[id]}</small>}
+            {labels[id] && <small>{shortLabel(labels, id, LABEL_LETTERS)}</small>}
           </button>
         );
       })}

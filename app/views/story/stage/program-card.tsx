@@ -20,6 +20,7 @@ import { leaseFraction } from "./file-state.ts";
 import { ProgramLines } from "./program-lines.tsx";
 import css from "./programs.module.css";
 import { Requests } from "./record/requests.tsx";
+import { CARD_LETTERS, shortLabel } from "./short-label.ts";
 import { useHighlight } from "./use-highlight.ts";
 import { useLabels } from "./use-labels.ts";
 
@@ -34,7 +35,8 @@ export function ProgramCard({ program, side }: Props) {
   const highlighted = useHighlight();
   const sample = valueAt(program.samples, at);
   const name = clientName(program.id);
-  const label = useLabels()[name];
+  const labels = useLabels();
+  const label = labels[name];
   const card = cardAt(strings, { ...sample, id: program.id }, replay, at);
   const token = valueAt(replay.fenced, at)
     ? (program.samples.findLast(([from, was]) => from <= at && was.token !== null)?.[1].token ?? null)
@@ -57,7 +59,7 @@ export function ProgramCard({ program, side }: Props) {
       >
         {label && (
           <small className={css["label"]} data-label aria-hidden>
-            {label}
+            {shortLabel(labels, name, CARD_LETTERS[side === "row" ? "row" : "pair"])}
           </small>
         )}
         {token === null ? null : <b className={css["token"]}>{strings.token(token)}</b>}

@@ -1,6 +1,6 @@
 /** What a click on a server of a replay's stage does. */
 import { createContext, use } from "react";
-import type { ProcessId } from "../../../../engine/index.ts";
+import { nameIn, type ProcessId } from "../../../../engine/index.ts";
 import { useLang } from "../../../i18n/store.ts";
 import { useReplayPlayback } from "../../../playback/replay/use.ts";
 import { clickLabel, clickOn, type FaultTarget } from "../../stage/faults.ts";
@@ -15,9 +15,10 @@ export const TargetChoice = createContext<((server: ProcessId) => ServerClick) |
 
 export function useServerClick(): (server: FaultTarget) => ServerClick {
   const [player, lang, choice] = [useReplayPlayback(), useLang(), use(TargetChoice)];
+  const nameOf = (id: ProcessId): ProcessId => nameIn(player.state.replay.account, id) as ProcessId;
   return (server) =>
     choice?.(server.id) ?? {
-      label: clickLabel(server, lang),
+      label: clickLabel({ ...server, id: nameOf(server.id) }, lang),
       run: () => void player.dispatch(clickOn(server).command),
     };
 }

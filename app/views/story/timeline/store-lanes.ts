@@ -1,5 +1,5 @@
 /** Builds the timeline's lanes for a story about etcd's store: its keys, or the progress of its only put. */
-import { isDown, type Micros } from "../../../../engine/index.ts";
+import { givenName, isDown, type Micros, nameIn } from "../../../../engine/index.ts";
 import {
   type Replay,
   type ServerReplay,
@@ -9,6 +9,7 @@ import {
   valueAt,
 } from "../../../../engine/api/replay.ts";
 import { shorten } from "../../../shared/shorten.ts";
+import { wordingWithin } from "../../../shared/width-in-letters.ts";
 import type { CLUSTER_EN } from "../stage/cluster/en.ts";
 import { isSinglePut, rankedKeys } from "./store-keys.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
@@ -33,7 +34,9 @@ export function storeLanes(
       const way = store.way.filter(({ process }) => process === id);
       const bands = putBands(way, replay.endsAt, strings);
       const track = revisions?.get(id);
-      return { of: id, name: id, main: true, bands: track ? withOutages(bands, samples, track) : bands };
+      const { wordings = [] } = givenName(replay.account.topology, id) ?? {};
+      const name = wordingWithin(wordings, NAME_LENGTH_MAX) ?? nameIn(replay.account, id, "disc");
+      return { of: id, name, main: true, bands: track ? withOutages(bands, samples, track) : bands };
     });
   const shown = new Set(
     rankedKeys(changes, replay)
