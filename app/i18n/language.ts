@@ -66,6 +66,9 @@ function fill(sentence: string, value: (name: string) => string | null): string 
   return pieces.includes(null) ? null : pieces.join("");
 }
 
+/** The parameters that may hold a log position. In any other, "3/4" is a name or a value. */
+const POSITIONS = /^(?:last|ours|theirs|prev|entry|committed|held)$/u;
+
 function createLanguage(lang: Lang): Language {
   const dictionary: Partial<Dictionary> = dictionaries.get(lang) ?? enFirst;
   const rules = new Intl.PluralRules(lang);
@@ -102,7 +105,7 @@ function createLanguage(lang: Lang): Language {
       if (paramName === "rule") return translateText("rule", String(raw), params);
       if (paramName === "role") return pluralForm(entry(`role.${raw}`) ?? String(raw), rules, null);
       // The engine sends a log position as "term/index", which each language spells out.
-      const position = typeof raw === "string" ? /^(\d+)\/(\d+)$/u.exec(raw) : null;
+      const position = POSITIONS.test(paramName) ? /^(\d+)\/(\d+)$/u.exec(String(raw)) : null;
       if (position?.[2] === "0") return text("entry.none");
       if (position?.[1] === "0") return text("entry.missing");
       if (position !== null) return text("entry.place", { term: position[1] ?? "", index: position[2] ?? "" });

@@ -49,6 +49,7 @@ function sectionLabel({ lang }: Language, section: string): string {
 function Violation({ violation }: { readonly violation: ViolationView }) {
   const language = useLanguage();
   const messages = useMessages(PANEL_MESSAGES);
+  const topology = useView((view) => view.topology);
   const shown = useRef<HTMLDivElement>(null);
   useEffect(() => {
     shown.current?.scrollIntoView({ block: "nearest" });
@@ -62,7 +63,7 @@ function Violation({ violation }: { readonly violation: ViolationView }) {
         <small>{section === undefined ? null : sectionLabel(language, RULES[section])}</small>
         <span className={css["state"]}>{messages.invariantsViolated}</span>
       </p>
-      <p>{describeViolation(language, violation)}</p>
+      <p>{describeViolation(language, violation, { topology })}</p>
       <ViolationJump violation={violation} />
     </div>
   );

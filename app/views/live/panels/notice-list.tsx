@@ -2,6 +2,7 @@
 import { useEffect } from "react";
 import {
   type Account,
+  givenName,
   type Goal,
   mainCommand,
   nameIn,
@@ -9,6 +10,7 @@ import {
   SECOND,
   type SkippedCommand,
   type SkippedFault,
+  type TopologyView,
 } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { localize } from "../../../i18n/messages.ts";
@@ -21,7 +23,7 @@ import { patchRunState, type RefusedCommand, type StagedMoment } from "../../../
 import type { LinkProblem, Problem } from "../../../shared/problem.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { describeFileProblem, describeLimit } from "../../file-problem.ts";
-import { withNames } from "../../picture/headline/note-text.ts";
+import { withNames } from "../../picture/headline/named-params.ts";
 import { Notice } from "./notice.tsx";
 import { NOTICE_MESSAGES } from "./notice-messages.ts";
 import css from "./panels.module.css";
@@ -183,8 +185,9 @@ function SkippedFaultsNotice({ faults }: { readonly faults: readonly SkippedFaul
   const messages = useMessages(NOTICE_MESSAGES);
   const origin = useRunState(originOf);
   const inLab = useView(({ lab }) => lab !== null);
+  const topology = useView((view) => view.topology);
   const lines = new Set(
-    faults.map((skipped) => skippedFaultLine(language, { ...skipped, at: skipped.at - origin }, inLab)),
+    faults.map((skipped) => skippedFaultLine(language, { ...skipped, at: skipped.at - origin }, inLab, topology)),
   );
   return (
     <>
@@ -202,17 +205,18 @@ function skippedFaultLine(
   { lang, text, translateText, seconds }: Language,
   { at, fault, why }: SkippedFault,
   inLab: boolean,
+  topology: TopologyView,
 ): string {
   const messages = NOTICE_MESSAGES[lang];
   const { type, process: id = null } = mainCommand(fault.action);
-  const process = id !== null && inLab ? processName(id) : id;
+  const process = id && (givenName(topology, id)?.full ?? (inLab ? processName(id) : id));
   const command = text(`command.${type}`) + (process === null ? "" : ` (${process})`);
   if (why.rule === "no-trigger" || why.rule === "no-message") return messages.skippedNoTrigger(command);
   return messages.rerunLine(
     seconds(at, at % SECOND === 0 ? 0 : 3),
     command,
     translateText("refusal", why.rule === "no-target" ? "no-leader" : why.rule, {
-      ...why,
+      ...withNames({ ...why }, { clients: [], topology }),
       ...(process !== null && { process }),
     }),
   );

@@ -1,8 +1,9 @@
 /** Words a note in the page's language: with the narrator, or from the dictionary if it is a detail of a protocol. */
-import { type Account, type Note, nameIn } from "../../../../engine/index.ts";
+import { type Account, type Note } from "../../../../engine/index.ts";
 import { narrate } from "../../../../engine/api/narrator.ts";
-import type { Language, UntypedParams } from "../../../i18n/language.ts";
+import type { Language } from "../../../i18n/language.ts";
 import { localize } from "../../../i18n/messages.ts";
+import { withNames } from "./named-params.ts";
 
 export interface NoteText {
   readonly title: string;
@@ -17,13 +18,6 @@ export function noteText(note: Note, account: Account, { lang, translateText }: 
     return { title: escaped(localize(title, lang)), body: escaped(localize(text, lang)), related };
   const { process, what, figures } = note;
   return { title: translateText("note", what, withNames({ ...figures, process }, account)), body: "", related };
-}
-
-/** The parameters of one of the engine's codes, with a name in the place of each process's id. */
-export function withNames(params: UntypedParams, account: Account): UntypedParams {
-  const named = (id: UntypedParams[string]): UntypedParams[string] =>
-    typeof id === "string" ? nameIn(account, id) : id;
-  return { ...params, process: named(params["process"]), from: named(params["from"]), to: named(params["to"]) };
 }
 
 /** A direction override in a key or value would reverse the rest of the sentence. */
