@@ -1,6 +1,6 @@
 /** Suggests a question about the current moment, next to the button that opens the space-time diagram. */
 import type { Question } from "../../../engine/api/explain.ts";
-import { clientName } from "../../../engine/index.ts";
+import { clientName, givenName, type TopologyView } from "../../../engine/index.ts";
 import { useMessages } from "../../i18n/store.ts";
 import type { Topic } from "../../playback/playback.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
@@ -21,13 +21,17 @@ const QUESTIONS = {
 } as const satisfies Record<Topic["kind"], Question>;
 
 /** Undefined while the moment suggests no question. */
-export function useSuggestion(): { readonly question: Question; readonly label: string | null } | undefined {
+export function useSuggestion(
+  topology?: TopologyView,
+): { readonly question: Question; readonly label: string | null } | undefined {
   const { topics } = useMessages(MESSAGES);
   const kind = usePlaybackValue((playback) => playback.topic()?.kind);
   const label = usePlaybackValue((playback) => {
     const topic = playback.topic();
     if (topic === null || !("process" in topic)) return topic && topics[topic.kind];
-    return topics[topic.kind](topic.kind === "leader" ? topic.process : clientName(topic.process));
+    if (topic.kind !== "leader") return topics[topic.kind](clientName(topic.process));
+    const name = givenName(topology ?? playback.info().narration?.replay.account.topology, topic.process);
+    return topics.leader(name?.title ?? topic.process);
   });
   return kind && { question: QUESTIONS[kind], label };
 }

@@ -75,7 +75,7 @@ export function isUndone(announcedIn: RunState, { spec, view, frozen }: RunState
 /** Whether unannounced events have followed an announcement, or the headline has dropped one of its sentences. */
 export function isSuperseded(text: string, then: Moment, now: Moment): boolean {
   if (scenesBetween(then.view, now.view).some(({ at }) => !isAttended(now, at))) return true;
-  const [said, current] = [sentencesOf(text), headlineSentences(now)];
+  const [said, current] = [sentencesOf(text, now.view.topology), headlineSentences(now)];
   return headlineSentences(then).some((sentence) => said.includes(sentence) && !current.includes(sentence));
 }
 
@@ -102,7 +102,10 @@ function stepNews(before: Moment, now: Moment, isNew: IsNew, language: Language)
     return [event, ...(isViolated ? headlineSentences(now) : [])];
   }
   if (clientStep !== null && clientStep !== before.clientStep)
-    return [...sentencesOf(headline.title), ...sentencesOf(headline.detail).filter(isNew)];
+    return [
+      ...sentencesOf(headline.title, view.topology),
+      ...sentencesOf(headline.detail, view.topology).filter(isNew),
+    ];
   return isBack && isStepping(state) ? [backAt(time), ...headlineSentences(now).filter(isNew)] : null;
 }
 
@@ -120,7 +123,7 @@ function stepBackNews(from: Mirror, now: Moment, arrival: string, language: Lang
 function eventBetween(earlier: Mirror, later: Mirror, now: Moment, language: Language): string | null {
   const scenes = scenesBetween(earlier, later);
   // One step may pass a fault and its first effects.
-  const scene = scenes.findLast(isFault) ?? scenes.at(-1);
+  const scene = scenes.findLast((one) => isFault(one) && !isPartOfSite(one, scenes)) ?? scenes.at(-1);
   return scene ? titleOf(scene, now, language) : smallEvent(earlier, later, language);
 }
 
@@ -128,6 +131,7 @@ function runNews(before: Moment, now: Moment, isNew: IsNew, language: Language):
   const scenes = scenesBetween(before.view, now.view);
   const events = scenes
     .filter(({ at, what }) => isAttended(now, at) && !IN_TERMINAL.has(what))
+    .filter((scene) => !isPartOfSite(scene, scenes))
     .slice(-SCENES_MAX)
     .map((scene) => titleOf(scene, now, language));
   const added = isAttended(now, now.view.at) ? headlineNews(now, scenes.at(-1)) : [];
@@ -146,9 +150,9 @@ function costNews(earlier: Mirror, later: Mirror, language: Language): string[] 
 function headlineNews({ state, view, headline }: Moment, scene: RunScene | undefined): string[] {
   const isAlarm = headline.topic === "alarm";
   // A number is a count or a countdown, which changes too often to be heard.
-  const isSteady = (sentence: string): boolean => isAlarm || !hasNumber(sentence);
-  const title = sentencesOf(headline.title);
-  const detail = sentencesOf(headline.detail).filter(isSteady);
+  const isSteady = (sentence: string): boolean => isAlarm || !hasNumber(sentence, view.topology);
+  const title = sentencesOf(headline.title, view.topology);
+  const detail = sentencesOf(headline.detail, view.topology).filter(isSteady);
   // A violated invariant has no scene.
   if (isAlarm && view.violation !== null) return [...title, ...detail];
   // The title restates an event, but it gives the consequences of a fault. Who holds the lock has scenes of its own.
@@ -173,10 +177,16 @@ function scenesBetween(earlier: Mirror, later: Mirror): RunScene[] {
   return later.scenes.filter(({ n }) => n > last);
 }
 
+/** One sentence about a site stands for the crashes or restarts of all its processes. */
+function isPartOfSite({ what, at }: RunScene, scenes: readonly RunScene[]): boolean {
+  const whole = what === "crashed" ? "site-lost" : what === "restarted" ? "site-restored" : null;
+  return scenes.some((other) => other.what === whole && other.at === at);
+}
+
 function titleOf(scene: RunScene, { state }: Moment, language: Language): string {
   return noteText(scene, accountFor(state.furthest), language, state.actionTimes.includes(scene.at)).title;
 }
 
-function headlineSentences({ headline }: Moment): string[] {
-  return [headline.title, headline.detail].flatMap(sentencesOf);
+function headlineSentences({ headline, view }: Moment): string[] {
+  return [headline.title, headline.detail].flatMap((text) => sentencesOf(text, view.topology));
 }

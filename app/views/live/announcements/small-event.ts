@@ -57,7 +57,7 @@ function arrivals(earlier: Mirror, later: Mirror, language: Language): Happening
 function fsyncs(earlier: Mirror, later: Mirror, { lang }: Language): Happening[] {
   return [...later.members.values()]
     .filter(({ id, fsyncs: open, liveness }) => !isDown(liveness) && open < (earlier.members.get(id)?.fsyncs ?? 0))
-    .map(({ id }) => ({ at: earlier.at, text: ANNOUNCEMENT_MESSAGES[lang].stores(id) }));
+    .map(({ id }) => ({ at: earlier.at, text: ANNOUNCEMENT_MESSAGES[lang].stores(nameOf(later, id)) }));
 }
 
 function notes(earlier: Mirror, later: Mirror, language: Language): Happening[] {
@@ -66,6 +66,6 @@ function notes(earlier: Mirror, later: Mirror, language: Language): Happening[] 
   const lastAt = fresh.at(-1)?.at;
   const note = fresh.findLast(({ at, means }) => at === lastAt && means !== "quiet") ?? fresh.at(-1);
   if (note === undefined) return [];
-  const [text = ""] = sentencesOf(noteText(note, accountFor(later), language).title);
+  const [text = ""] = sentencesOf(noteText(note, accountFor(later), language).title, later.topology);
   return [{ at: note.at, text }];
 }

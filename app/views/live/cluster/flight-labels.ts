@@ -29,8 +29,8 @@ export function flightName({ lang, text }: Language, flight: Pick<Flight, "kind"
 export function flightTitle(language: Language, flight: Flight, view: Mirror): string {
   return FLIGHT_MESSAGES[language.lang].flightTitle(
     flightName(language, flight),
-    nameOf(view, flight.from),
-    nameOf(view, flight.to),
+    nameOf(view, flight.from, "title"),
+    nameOf(view, flight.to, "title"),
   );
 }
 

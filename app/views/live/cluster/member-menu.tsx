@@ -1,5 +1,12 @@
 import type { ReactNode } from "react";
-import { type Command, isDown, type MembershipStep, type ProcessId } from "../../../../engine/index.ts";
+import {
+  type Command,
+  isDown,
+  type MembershipStep,
+  nameOf,
+  type ProcessId,
+  usualQuality,
+} from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
@@ -16,6 +23,7 @@ import { MenuAt, type MenuEntry } from "../../../shared/ui/menu.tsx";
 import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../../playback/store/slowing.ts";
 import { useWhyEntry } from "../../why-button/why-button.tsx";
 import { offersFor, targetIn } from "../../stage/faults.ts";
+import { useMemberNamer } from "../process-name.tsx";
 import { faultEntries } from "./fault-entries.ts";
 import { ACTION_MESSAGES } from "./action-messages.ts";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
@@ -41,6 +49,7 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
   const player = usePlayer();
   const entry = useCommandEntry();
   const whyEntry = useWhyEntry(id);
+  const name = useView((view) => nameOf(view, id));
   const target = targetIn(
     useView((view) => view),
     id,
@@ -67,8 +76,8 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
   return (
     <MenuAt
       {...menu}
-      label={actionMessages.menuLabel(id)}
-      title={id}
+      label={actionMessages.menuLabel(name)}
+      title={name}
       entries={[...entries, ...own, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
@@ -190,10 +199,18 @@ function useSlowEntries(id: ProcessId): MenuEntry[] {
   const disk = useRunState(({ spec }) => spec.config.disk);
   const network = useView((view) => view.network);
   const { disks, links } = useView(({ slow }) => slow);
+  const titleOf = useMemberNamer("title");
   const primaryId = useView(leaderOrPrimary);
   const others = useView(memberIds).filter((member) => member !== id);
   const slowTo = others.find((member) => links.some((link) => joins(link, id, member)));
   const other = slowTo ?? others.find((member) => member === primaryId) ?? others[0];
+  // A link between two distant sites may be slower than that already.
+  const isFar = useView(
+    (view) =>
+      other !== undefined &&
+      view.topology.sites.length > 1 &&
+      usualQuality(view, { from: id, to: other }).latencyMin >= SLOW_LATENCY,
+  );
   const entry = (name: string, title: string, ...commands: Command[]): MenuEntry => ({
     id: name,
     title,
@@ -204,12 +221,12 @@ function useSlowEntries(id: ProcessId): MenuEntry[] {
   const ofDisk = disks.some((slow) => slow.id === id)
     ? entry("disk", messages.diskUsual, slowDiskCommand(null, id, disk))
     : entry("disk", messages.diskSlow, slowDiskCommand(SLOW_FSYNC, id, disk));
-  if (other === undefined) return [ofDisk];
+  if (other === undefined || (isFar && slowTo === undefined)) return [ofDisk];
   const link = { from: id, to: other };
   return [
     ofDisk,
     slowTo === undefined
-      ? entry("link", messages.linkSlow(other), ...slowLinkCommands(SLOW_LATENCY, link, network))
-      : entry("link", messages.linkUsual(other), ...slowLinkCommands(null, link, network)),
+      ? entry("link", messages.linkSlow(titleOf(other)), ...slowLinkCommands(SLOW_LATENCY, link, network))
+      : entry("link", messages.linkUsual(titleOf(other)), ...slowLinkCommands(null, link, network)),
   ];
 }

@@ -31,7 +31,7 @@ export default function MessageList() {
               <span>
                 {flightName(language, flight)}
                 <small>
-                  <ProcessName id={flight.from} /> → <ProcessName id={flight.to} /> ·{" "}
+                  <ProcessName id={flight.from} form="title" /> → <ProcessName id={flight.to} form="title" /> ·{" "}
                   {flight.term > 0 && `${clusterMessages.term(flight.term)} · `}
                   {arrivalText(language, flight, origin)}
                 </small>

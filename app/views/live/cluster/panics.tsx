@@ -2,6 +2,7 @@ import type { MemberView } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
 import { useView } from "../../../playback/live/use.ts";
+import { useMemberNamer } from "../process-name.tsx";
 import css from "./stage.module.css";
 import { RecoveryActions } from "./recovery/recovery-actions.tsx";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
@@ -35,11 +36,12 @@ function Panics() {
 function Panic({ id }: { readonly id: MemberView["id"] }) {
   const messages = useMessages(TOOL_MESSAGES);
   const panic = useView((view) => view.members.get(id)?.panic ?? null);
+  const name = useMemberNamer("title");
   if (panic === null) return null;
   return (
     <details>
       <summary>
-        <b>{messages.panic(id)}</b> {panic.message}
+        <b>{messages.panic(name(id))}</b> {panic.message}
       </summary>
       <pre aria-label={messages.panicStack}>{panic.stack}</pre>
     </details>

@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { nameIn, type ProcessId } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
-import { accountFor, laneIds, leaderOrPrimary, runsRaft } from "../../../shared/view/facts.ts";
+import { laneIds, leaderOrPrimary, namer, runsRaft } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
 import { STORY_MESSAGES } from "../../stage/words/messages.ts";
+import { nameList } from "../process-name.tsx";
 import { CLUSTER_MESSAGES } from "./messages.ts";
 import { clientsOf, groupsOf, initialSides, partitionCommands, sideOptions, sidesAfterMove } from "./partition-form.ts";
 import css from "./stage.module.css";
@@ -24,7 +24,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
   const leader = useView(leaderOrPrimary);
   const [{ view }] = useState(() => readRunState(player.runId));
   const clients = clientsOf(view);
-  const nameOf = (id: ProcessId): string => nameIn(accountFor(view), id);
+  const nameOf = namer(view, "title");
   const [sides, setSides] = useState(() => initialSides(view));
   const form = { members, clients, sides };
   const groups = groupsOf(sides);
@@ -46,7 +46,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
               <Select
                 label={
                   id === leader
-                    ? `${id} (${runsRaft(view) ? text("role.leader") : STORY_MESSAGES[lang].roles.primary})`
+                    ? `${nameOf(id)} (${runsRaft(view) ? text("role.leader") : STORY_MESSAGES[lang].roles.primary})`
                     : nameOf(id)
                 }
                 value={String(sides.findIndex((side) => side.includes(id)))}
@@ -57,7 +57,7 @@ export default function PartitionDialog({ onClose }: { readonly onClose: () => v
           ))}
         </ul>
         <p role="status">
-          {groups ? messages.sides(groups.map((side) => side.map(nameOf).join(" "))) : messages.oneSide}
+          {groups ? messages.sides(groups.map((side) => nameList(view, side, "title"))) : messages.oneSide}
         </p>
         <Button type="submit" look="solid" disabled={groups === null}>
           {messages.partitionApply}

@@ -17,6 +17,7 @@ import { setUnsaved } from "../../../shared/unsaved.ts";
 import css from "../panels/etcd/console.module.css";
 import { ETCD_MESSAGES } from "../panels/etcd/messages.ts";
 import type { ConsoleControls } from "../panels/etcd/use-console.ts";
+import { MemberIds } from "./member-ids.tsx";
 import { longestBlocked } from "./terminals.ts";
 
 /** The number of pasted lines that are kept in the history. */
@@ -130,6 +131,7 @@ export function Prompt({ console, memory, name = "", otherName, offered = "", st
 
   return (
     <>
+      {otherName === undefined && <MemberIds />}
       {/* This is no form, because an embed's sandboxed frame cannot submit one. */}
       <div className={css["prompt"]} data-busy={busy ? "" : undefined}>
         <label htmlFor={inputId} className="sr-only">

@@ -1,5 +1,5 @@
 /** An external client's card. Its fill shows the time left of the lease, and its buttons cut or slow the connection. */
-import { MS, SECOND } from "../../../../engine/index.ts";
+import { MS, nameOf, SECOND } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
@@ -50,7 +50,9 @@ export function Card({ externalClient, view }: Props) {
     isDown: claim === undefined && connections === 0,
   };
   const level = card.isTrue ? Math.min(1, left === null ? 1 : left / (ttl * SECOND)) : 0;
-  const connection = isInherited ? strings.inherited : `${externalClient.member} · ${strings.open(waiting + streams)}`;
+  const connection = isInherited
+    ? strings.inherited
+    : `${nameOf(view, externalClient.member, "short")} · ${strings.open(waiting + streams)}`;
   const position = (
     <>
       <b title={name}>{name}</b>

@@ -1,4 +1,5 @@
 /** The Members panel: the inside of each member, with a button that crashes or restarts it. */
+import { nameOf } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { clusterOf } from "../../../shared/view/facts.ts";
@@ -28,7 +29,7 @@ export default function MembersPanel() {
           return (
             <MemberInside key={member.id} model={insideModel(liveFacts(member, view, etcd), lang)}>
               <b>
-                {member.id} · {memberModel(member, cluster, strings).role}
+                {nameOf(view, member.id, "title")} · {memberModel(member, cluster, strings).role}
               </b>
               <Button onClick={() => void player.dispatch(command)}>{faultLabel(name, lang)}</Button>
             </MemberInside>

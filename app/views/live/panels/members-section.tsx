@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { type ConfView, type ProcessId, placeIn } from "../../../../engine/index.ts";
+import { type ConfView, nameOf, placeIn, type ProcessId } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
@@ -7,7 +7,9 @@ import { usePlayer, useView } from "../../../playback/live/use.ts";
 import { confOf, confPlaceOf, leaderId, memberIds } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
+import type { Mirror } from "../../../shared/view/mirror.ts";
 import { TOOL_MESSAGES } from "../cluster/tool-messages.ts";
+import { nameList, ProcessName, useMemberNamer } from "../process-name.tsx";
 import { membershipCommand, nextMemberId, stepsTo, type TargetRole, TARGET_ROLES, targetRoleOf } from "./membership.ts";
 import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
@@ -22,6 +24,8 @@ export function MembersSection() {
   const leader = useView(leaderId);
   const members = useView(memberIds);
   const next = nextMemberId(members);
+  const nextName = useView((view) => (next === null ? "" : nameOf(view, next, "title")));
+  const description = useView((view) => describeConf(language, view));
   const joint = conf.votersOutgoing.length > 0;
 
   const add = async (operation: "add-voter" | "add-learner"): Promise<void> => {
@@ -33,13 +37,13 @@ export function MembersSection() {
   return (
     <section className={css["section"]} aria-label={messages.membershipHeading}>
       <h3>{messages.membershipHeading}</h3>
-      <p>{describeConf(language, conf)}</p>
+      <p>{description}</p>
       <div className={css["buttons"]}>
         <Button disabled={disabledReason !== null} onClick={() => void add("add-learner")}>
-          {messages.membershipAddLearner(next ?? "")}
+          {messages.membershipAddLearner(nextName)}
         </Button>
         <Button disabled={disabledReason !== null} onClick={() => void add("add-voter")}>
-          {messages.membershipAddVoter(next ?? "")}
+          {messages.membershipAddVoter(nextName)}
         </Button>
         {joint ? (
           <Button
@@ -66,11 +70,12 @@ export function MembersSection() {
   );
 }
 
-function describeConf({ lang }: Language, conf: ConfView): string {
+function describeConf({ lang }: Language, view: Mirror): string {
+  const conf = confOf(view);
   const messages = PANEL_MESSAGES[lang];
-  const voters = conf.voters.join(" ");
-  const learners = [...new Set([...conf.learners, ...conf.learnersNext])].join(" ");
-  const outgoing = conf.votersOutgoing.join(" ");
+  const voters = nameList(view, conf.voters, "title");
+  const learners = nameList(view, [...new Set([...conf.learners, ...conf.learnersNext])], "title");
+  const outgoing = nameList(view, conf.votersOutgoing, "title");
   const first = outgoing === "" ? messages.membershipVoters(voters) : messages.membershipJoint(outgoing, voters);
   return learners === "" ? first : `${first} ${messages.membershipLearners(learners)}`;
 }
@@ -88,6 +93,7 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
   const player = usePlayer();
   const [roles, setRoles] = useState<ReadonlyMap<ProcessId, TargetRole>>(new Map());
   const [isExplicit, setExplicit] = useState(false);
+  const name = useMemberNamer("title");
   const steps = stepsTo(conf, roles);
   const next = nextMemberId(members);
   const propose = async (to: ProcessId): Promise<void> => {
@@ -101,7 +107,7 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
         {members.map((id) => (
           <Select
             key={id}
-            label={id}
+            label={name(id)}
             value={roles.get(id) ?? targetRoleOf(placeIn(conf, id))}
             options={TARGET_ROLES.map((role) => ({ value: role, text: messages.membershipRole[role] }))}
             onChange={(value) => {
@@ -132,7 +138,7 @@ function JointChangeForm({ conf, leader, members }: JointChangeProps) {
           disabled={next === null}
           onClick={() => (next === null ? undefined : void player.dispatch({ type: "spawn", process: next }))}
         >
-          {toolMessages.spawn(next ?? "")}
+          {toolMessages.spawn(next === null ? "" : name(next))}
         </Button>
       </div>
       <ul className={css["roles"]}>
@@ -149,7 +155,10 @@ function CurrentRole({ id }: { readonly id: ProcessId }) {
   const place = useView(confPlaceOf(id));
   return (
     <li>
-      <b>{id}</b> {messages.membershipPlace[place]}
+      <b>
+        <ProcessName id={id} form="title" />
+      </b>{" "}
+      {messages.membershipPlace[place]}
     </li>
   );
 }

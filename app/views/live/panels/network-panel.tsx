@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { type LinkQuality, type Micros, MS, nameOf, type ProcessId } from "../../../../engine/index.ts";
+import { type LinkQuality, type Micros, MS, nameOf, type ProcessId, usualQuality } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
@@ -9,6 +9,7 @@ import { Range } from "../../../shared/ui/field.tsx";
 import { formatSpan } from "../../../i18n/span.ts";
 import { joins, slowDiskCommand, slowLinkCommands } from "../../../playback/store/slowing.ts";
 import { Select } from "../../../shared/ui/select.tsx";
+import { ProcessName, useMemberNamer } from "../process-name.tsx";
 import { PANEL_MESSAGES } from "./messages.ts";
 import css from "./panels.module.css";
 
@@ -69,6 +70,7 @@ export default function NetworkPanel() {
         ))}
       </div>
       <p className={css["quiet"]}>{messages.networkLive}</p>
+      <SiteLatencies />
       <SlowSection />
       <h3>{messages.networkLinks}</h3>
       {cuts.size === 0 ? <p className={css["quiet"]}>{messages.networkNoCuts}</p> : null}
@@ -81,6 +83,17 @@ export default function NetworkPanel() {
   );
 }
 
+/** The sliders cannot make a link faster than the distance between its sites. */
+function SiteLatencies(): ReactNode {
+  const language = useLanguage();
+  const { networkSites, networkSitePair } = PANEL_MESSAGES[language.lang];
+  const sites = useView(({ topology }) => topology.sites);
+  const pairs = sites.flatMap(({ name, latencies }) =>
+    latencies.map((latency, i) => networkSitePair(sites[i]?.name ?? "", name, language.millis(latency))),
+  );
+  return pairs.length === 0 ? null : <p className={css["quiet"]}>{networkSites(language.list(pairs))}</p>;
+}
+
 function CutLink({ link }: { readonly link: string }): ReactNode {
   const messages = useMessages(PANEL_MESSAGES);
   const player = usePlayer();
@@ -90,7 +103,7 @@ function CutLink({ link }: { readonly link: string }): ReactNode {
   return (
     <li>
       <span>
-        {sender} → {receiver}
+        <ProcessName id={from} form="title" /> → <ProcessName id={to} form="title" />
       </span>
       <Button
         look="quiet"
@@ -124,11 +137,17 @@ function SlowDisk({ members }: { readonly members: readonly ProcessId[] }) {
   const defaults = useRunState(({ spec }) => spec.config.disk);
   const disks = useView(({ slow }) => slow.disks);
   const [chosen, setChosen] = useState<string | null>(null);
+  const name = useMemberNamer("title");
   const id = members.find((member) => member === (chosen ?? disks[0]?.id)) ?? members[0];
   if (id === undefined) return null;
   return (
     <div className={css["sliders"]}>
-      <Select label={messages.slowDisk} value={id} options={members.map(option)} onChange={setChosen} />
+      <Select
+        label={messages.slowDisk}
+        value={id}
+        options={members.map((value) => ({ value, text: name(value) }))}
+        onChange={setChosen}
+      />
       <LatencySelect
         label={messages.slowDiskLatency}
         choicesMs={FSYNCS_MS.filter((ms) => ms * MS > defaults.fsyncMax)}
@@ -148,20 +167,24 @@ function SlowLink({ members }: { readonly members: readonly ProcessId[] }) {
   const defaults = useView((view) => view.network);
   const links = useView(({ slow }) => slow.links);
   const [chosen, setChosen] = useState("");
-  const pairs = members.flatMap((from, i) => members.slice(i + 1).map((to) => ({ from, to, name: `${from} – ${to}` })));
-  const pair = pairs.find(({ name }) => name === chosen) ?? pairs[0];
+  const name = useMemberNamer("title");
+  const pairs = members.flatMap((from, i) =>
+    members.slice(i + 1).map((to) => ({ from, to, value: `${from} – ${to}` })),
+  );
+  const pair = pairs.find(({ value }) => value === chosen) ?? pairs[0];
+  const usual = useView((view) => (pair ? usualQuality(view, pair).latencyMax : 0));
   if (pair === undefined) return null;
   return (
     <div className={css["sliders"]}>
       <Select
         label={messages.slowLink}
-        value={pair.name}
-        options={pairs.map(({ name }) => option(name))}
+        value={pair.value}
+        options={pairs.map(({ from, to, value }) => ({ value, text: `${name(from)} – ${name(to)}` }))}
         onChange={setChosen}
       />
       <LatencySelect
         label={messages.slowLinkLatency}
-        choicesMs={LATENCIES_MS.filter((ms) => ms * MS > defaults.latencyMax)}
+        choicesMs={LATENCIES_MS.filter((ms) => ms * MS > usual)}
         latency={links.find((link) => joins(link, pair.from, pair.to))?.takes ?? null}
         onChange={(latency) => {
           for (const command of slowLinkCommands(latency, pair, defaults)) void player.dispatch(command);
@@ -190,8 +213,4 @@ function LatencySelect({ label, choicesMs, latency, onChange }: LatencySelectPro
   return (
     <Select {...{ label, options }} value={String(latency ?? 0)} onChange={(span) => onChange(Number(span) || null)} />
   );
-}
-
-function option(name: string) {
-  return { value: name, text: name };
 }

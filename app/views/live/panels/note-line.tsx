@@ -5,10 +5,14 @@ import { useRunId } from "../../../playback/live/use.ts";
 import { readRunState } from "../../../playback/store/run-state.ts";
 import { accountFor } from "../../../shared/view/facts.ts";
 import { noteLine } from "../../picture/headline/note-text.ts";
+import { hasNames } from "../process-name.tsx";
 
-/** One event as a sentence with its reason, and with the servers' names in bold. */
+/** One event as a sentence with its reason, and with the servers' ids in bold. */
 export const NoteLine = memo(function NoteLine({ note }: { readonly note: Note }) {
-  const line = noteLine(note, accountFor(readRunState(useRunId()).furthest), useLanguage());
+  const { furthest } = readRunState(useRunId());
+  const line = noteLine(note, accountFor(furthest), useLanguage());
+  // A name cannot be told from the words around it, and among names an "n1" is a key or a value.
+  if (hasNames(furthest)) return line;
   return line.split(/\b(n\d)\b/).map((part, i) => (i % 2 === 0 ? part : <b key={i}>{part}</b>));
 });
 

@@ -1,10 +1,10 @@
 /** The servers of a lock that has no picture, each with its role and with the links that are cut or slow. */
-import { linked, nameIn, type ProcessId } from "../../../../engine/index.ts";
+import { linked, type ProcessId } from "../../../../engine/index.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import { formatSpan } from "../../../i18n/span.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { useThrottledView } from "../../../playback/live/use-throttled.ts";
-import { accountFor, clusterOf } from "../../../shared/view/facts.ts";
+import { clusterOf, namer } from "../../../shared/view/facts.ts";
 import { memberModel } from "../../stage/cluster/model.ts";
 import { STORY_MESSAGES } from "../../stage/words/messages.ts";
 import css from "../panels/panels.module.css";
@@ -29,7 +29,7 @@ export default function ServersPanel() {
   const messages = MESSAGES[language.lang];
   const view = useThrottledView();
   const cluster = clusterOf(view);
-  const nameOf = (id: ProcessId): string => nameIn(accountFor(view), id);
+  const nameOf = namer(view, "title");
   const linksOf = (id: ProcessId): string => {
     const apart = [...view.memberIds, ...view.clientIds].filter((other) => !linked(view.cuts, id, other));
     const slow = view.slow.links.filter(({ from, to }) => from === id && !apart.includes(to));
@@ -53,7 +53,7 @@ export default function ServersPanel() {
       <tbody>
         {cluster.members.map((member) => (
           <tr key={member.id}>
-            <th scope="row">{member.id}</th>
+            <th scope="row">{nameOf(member.id)}</th>
             <td>{memberModel(member, cluster, STORY_MESSAGES[language.lang]).role}</td>
             <td>{linksOf(member.id)}</td>
           </tr>

@@ -1,11 +1,11 @@
 /** Describes the entries of the log grid in sentences. */
-import type { MemberView, ProcessId, SimulationView } from "../../../../engine/index.ts";
+import { type MemberView, nameOf, type ProcessId, type SimulationView } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
 import { isCutShort } from "../../stage/log/rows.ts";
 import { ENTRY_MESSAGES } from "./entry-messages.ts";
 
-type Logs = Pick<SimulationView, "members" | "logs">;
+type Logs = Pick<SimulationView, "members" | "logs" | "etcd" | "topology">;
 
 export function cellState(member: Pick<MemberView, "applied" | "commit" | "durable">, index: number) {
   if (index <= member.applied) return "applied";
@@ -17,10 +17,10 @@ export function cellState(member: Pick<MemberView, "applied" | "commit" | "durab
 export function describeEntry({ lang, text }: Language, view: Logs, id: ProcessId, index: number): string {
   const messages = ENTRY_MESSAGES[lang];
   const [member, log] = [view.members.get(id), view.logs.get(id)];
-  const cell = cellAt(log, index);
+  const [name, cell] = [nameOf(view, id), cellAt(log, index)];
   if (log !== undefined && index < log.firstIndex)
-    return (isCutShort(log) ? messages.logOlder : messages.logCompacted)(id, log.firstIndex - 1);
-  if (member === undefined || cell === undefined) return messages.logNone(id, index);
+    return (isCutShort(log) ? messages.logOlder : messages.logCompacted)(name, log.firstIndex - 1);
+  if (member === undefined || cell === undefined) return messages.logNone(name, index);
   const what = text(`log.kind.${cell.kind}`, { label: cell.label });
-  return messages.logEntry(id, index, what, cell.term, messages.logState[cellState(member, index)]);
+  return messages.logEntry(name, index, what, cell.term, messages.logState[cellState(member, index)]);
 }

@@ -39,7 +39,7 @@ export function watchRow(watch: WatchView, source: Source): WatchRow {
     ...clientOf(client, source),
     lease: null,
     state: isCancelled ? "ended" : "watching",
-    aside: isCancelled ? messages.cancelled : member,
+    aside: isCancelled ? messages.cancelled : nameOf(source.view, member, "short"),
     status: last === undefined ? messages.nothing : `${last.type.toUpperCase()} ${relativeKey(last.key, target)}`,
     tooltip: why ?? (last && `${messages[isExternal ? "sent" : "received"]} ${last.type.toUpperCase()} ${last.key}`),
   };

@@ -1,8 +1,16 @@
 /** A live run's lanes: those of its account, with votes, and with the faults that no process's lane shows. */
-import { HOLDS_SHOWN, isEqual, isFault, type Micros, nameIn, SPANS_KEPT } from "../../../../engine/index.ts";
+import {
+  HOLDS_SHOWN,
+  isEqual,
+  isFault,
+  type Micros,
+  nameIn,
+  type ProcessId,
+  SPANS_KEPT,
+} from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import type { Mirror } from "../../../shared/view/mirror.ts";
-import { accountFor } from "../../../shared/view/facts.ts";
+import { accountFor, namer } from "../../../shared/view/facts.ts";
 import type { LaneBand } from "../../../shared/draw/lanes.ts";
 import { markAt } from "../../stage/timeline/bands.ts";
 import { lanesOf, type TimelineLane, withMarks } from "../../stage/timeline/lanes.ts";
@@ -65,11 +73,12 @@ export function stackLanes(run: Mirror, end: Micros, language: Language, room: n
 /** Each band names all the disks that are slow during it. Empty if none ever was. */
 function diskLanes(run: Mirror, end: Micros, { lang, list }: Language): TimelineLane[] {
   const changes = accountFor(run).events.filter(({ what }) => what === "disk-slow" || what === "disk-changed");
-  const slow = new Set<string>();
+  const slow = new Set<ProcessId>();
   const bands = changes.flatMap(({ what, at, process }, i): LaneBand[] => {
-    if (what === "disk-slow") slow.add(String(process));
-    else slow.delete(String(process));
-    const label = `${list([...slow].toSorted())}: ${CLUSTER_MESSAGES[lang].slowDisk}`;
+    if (process === null) return [];
+    if (what === "disk-slow") slow.add(process);
+    else slow.delete(process);
+    const label = `${list([...slow].toSorted().map(namer(run, "short")))}: ${CLUSTER_MESSAGES[lang].slowDisk}`;
     return slow.size === 0
       ? []
       : [{ ...markAt("failure", at, label), to: Math.max(at + 1, changes[i + 1]?.at ?? end) }];
@@ -100,7 +109,7 @@ function networkLanes(run: Mirror, end: Micros, { find, lang }: Language): Timel
   );
   const bands = notes.map(({ what, at, means, process, figures }, i): LaneBand => {
     const ids = process === null ? [figures["from"], figures["to"]].filter(Boolean) : [process];
-    const subject = ids.map((id) => nameIn(account, String(id))).join(" → ");
+    const subject = ids.map((id) => nameIn(account, String(id), "short")).join(" → ") || (figures["site"] ?? "");
     const label = `${subject} ${find(`fault.${what}`) ?? what}`.trim();
     return {
       ...markAt(means === "harm" ? "failure" : "signal", at, label),

@@ -9,6 +9,7 @@ import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { leaderId } from "../../../../shared/view/facts.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
 import { Check } from "../../../../shared/ui/field.tsx";
+import { useMemberNamer } from "../../process-name.tsx";
 import { RECOVERY_MESSAGES } from "./messages.ts";
 import css from "./ways-out.module.css";
 
@@ -25,6 +26,7 @@ export function Recover({
   type,
 }: Typing & { readonly survivor: ProcessId | null; readonly forGood: boolean }) {
   const messages = useMessages(RECOVERY_MESSAGES);
+  const name = useMemberNamer("title");
   const [bump, setBump] = useState(false);
   const release = useRunState(({ spec }) => spec.config.etcd?.release ?? NEWEST);
   const backups = useView(({ etcd }) => etcd?.console?.backups ?? NONE);
@@ -34,7 +36,9 @@ export function Recover({
   const machine = survivor ?? "n1";
   return (
     <RecoveryRow label={forGood ? messages.majorityLost : messages.majorityDown}>
-      {survivor === null ? null : <Button onClick={() => type(saveLine(survivor))}>{messages.save(survivor)}</Button>}
+      {survivor === null ? null : (
+        <Button onClick={() => type(saveLine(survivor))}>{messages.save(name(survivor))}</Button>
+      )}
       {backups.map((file) => (
         <Button key={file} look="solid" onClick={() => type(restoreLine(release, { file, folder, machine, bump }))}>
           {messages.restore(file)}
@@ -74,10 +78,11 @@ export function StartRestored() {
 export function Grow({ id, type }: Typing & { readonly id: ProcessId }) {
   const messages = useMessages(RECOVERY_MESSAGES);
   const leader = useView(leaderId);
+  const name = useMemberNamer("title");
   return (
     <RecoveryRow label={messages.small}>
       <Button look="solid" disabled={leader === null} onClick={() => type(joinLine(id))}>
-        {messages.addAndStart(id)}
+        {messages.addAndStart(name(id))}
       </Button>
     </RecoveryRow>
   );

@@ -6,6 +6,7 @@ import { usePlayer, useView, useRunState } from "../../../../playback/live/use.t
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { leaderId } from "../../../../shared/view/facts.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
+import { useMemberNamer } from "../../process-name.tsx";
 import { TOOL_MESSAGES } from "../tool-messages.ts";
 import { RECOVERY_MESSAGES } from "./messages.ts";
 import { problemsOf, type RecoveryProblem } from "./problems.ts";
@@ -62,6 +63,7 @@ function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved
   const toolMessages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
   const leader = useView(leaderId);
+  const name = useMemberNamer("title")(id);
   const change = (operation: MembershipStep["operation"]): Command => ({
     type: "membership",
     member: leader ?? id,
@@ -71,7 +73,7 @@ function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved
   const commands: readonly Command[] = isRemoved
     ? [{ type: "retire", process: id }, { type: "spawn", process: id }, change("add-voter")]
     : [change("remove")];
-  const step = (isRemoved ? messages.removed : messages.diskLost)(id);
+  const step = (isRemoved ? messages.removed : messages.diskLost)(name);
   return (
     <RecoveryRow label={`${step} ${leader === null ? toolMessages.noLeader : ""}`}>
       <Button
@@ -79,7 +81,7 @@ function Replace({ id, isRemoved }: { readonly id: ProcessId; readonly isRemoved
         disabled={leader === null}
         onClick={() => void Promise.all(commands.map((command) => player.dispatch(command)))}
       >
-        {(isRemoved ? messages.addAgain : messages.remove)(id)}
+        {(isRemoved ? messages.addAgain : messages.remove)(name)}
       </Button>
     </RecoveryRow>
   );

@@ -1,6 +1,7 @@
 import { useMessages } from "../../../../i18n/store.ts";
 import { usePlayer, useView } from "../../../../playback/live/use.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
+import { useMemberNamer } from "../../process-name.tsx";
 import { TOOL_MESSAGES } from "../tool-messages.ts";
 import { RECOVERY_MESSAGES } from "./messages.ts";
 import { unstarted } from "./problems.ts";
@@ -11,13 +12,14 @@ export default function Unstarted() {
   const messages = useMessages(RECOVERY_MESSAGES);
   const toolMessages = useMessages(TOOL_MESSAGES);
   const player = usePlayer();
+  const name = useMemberNamer("title");
   // While restored data directories exist, members should start from those instead of from empty disks.
   const id = useView((view) => ((view.etcd?.console?.folders.length ?? 0) > 0 ? undefined : unstarted(view)[0]));
   return id === undefined ? null : (
     <p className={css["beside"]}>
-      {messages.unstarted(id)}{" "}
+      {messages.unstarted(name(id))}{" "}
       <Button look="solid" onClick={() => void player.dispatch({ type: "spawn", process: id })}>
-        {toolMessages.spawn(id)}
+        {toolMessages.spawn(name(id))}
       </Button>
     </p>
   );

@@ -61,7 +61,7 @@ function RequestPath({ request }: { readonly request: RequestView }) {
         </span>
       </p>
       <p className={css["line"]}>
-        {method} · <ProcessName id={client} /> → {member}
+        {method} · <ProcessName id={client} /> → <ProcessName id={member} form="title" />
         {entry === null ? null : ` · ${messages.requestsEntry(entry.term, entry.index)}`}
         {revision === null ? null : ` · ${messages.requestsRevision(revision)}`}
         {response === undefined ? null : ` · ${millis(response.at - sentAt)}`}
@@ -101,7 +101,7 @@ function Step({ step, since, start }: { readonly step: RequestStep; readonly sin
       </button>
       <span>
         <b>
-          <ProcessName id={process} />
+          <ProcessName id={process} form="title" />
         </b>{" "}
         {text(`requests.stage.${stage}`)}
       </span>

@@ -16,6 +16,7 @@ import { usePlayer, useView, useRunState } from "../../../../playback/live/use.t
 import { Button } from "../../../../shared/ui/button.tsx";
 import { throttle } from "../../../../shared/ui/throttle.ts";
 import type { Language } from "../../../../i18n/language.ts";
+import { ProcessName } from "../../process-name.tsx";
 import { LOG_FIGURES, type MemberFigure, STORE_FIGURES } from "./member-figures.ts";
 import css from "./etcd.module.css";
 import { ETCD_MESSAGES } from "./messages.ts";
@@ -68,7 +69,9 @@ const MemberDisk = memo(function MemberDisk({ id, files, bytesMax }: DiskProps) 
   return (
     <li className={css["card"]} data-state={liveness}>
       <p className={css["headline"]}>
-        <b>{id}</b>
+        <b>
+          <ProcessName id={id} form="title" />
+        </b>
         <span>{messages.storageBytes(number(diskBytes / 1_000, 1))}</span>
       </p>
       {metricsLine(LOG_FIGURES)}

@@ -30,7 +30,8 @@ const Watch = memo(function Watch({ watch }: { readonly watch: WatchView }) {
   const { text } = useLanguage();
   const messages = useMessages(ETCD_MESSAGES);
   const client = useView((view) => nameOf(view, watch.client));
-  const { member, target, startRevision, state, why, delivered, deliveredCount } = watch;
+  const member = useView((view) => nameOf(view, watch.member, "title"));
+  const { target, startRevision, state, why, delivered, deliveredCount } = watch;
   const isAhead = useView(({ etcd }) => state === "synced" && startRevision > (etcd?.revision ?? 0) + 1);
   return (
     <li className={css["card"]} data-state={state}>

@@ -7,6 +7,7 @@ import { usePlayer, useView } from "../../../../playback/live/use.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
 import { Range } from "../../../../shared/ui/field.tsx";
 import { Select } from "../../../../shared/ui/select.tsx";
+import { useMemberNamer } from "../../process-name.tsx";
 import css from "./lab.module.css";
 import { LAB_MESSAGES } from "./messages.ts";
 
@@ -23,6 +24,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
   const messages = useMessages(LAB_MESSAGES);
   const player = usePlayer();
   const cuts = useView((view) => view.cuts);
+  const name = useMemberNamer("title");
   const servers = Array.from({ length: lab.servers }, (_, i) => `n${i + 1}` as ProcessId);
   const clients = lab.clients.map((_, i) => `c${i + 1}` as ProcessId);
   const all = [...clients, ...servers];
@@ -65,7 +67,7 @@ export function FaultForm({ lab }: { readonly lab: LabConfig }) {
         value={process}
         options={all.map((id) => ({
           value: id,
-          text: clients.includes(id) ? messages.faultClient(clientName(id)) : messages.faultServer(id),
+          text: clients.includes(id) ? messages.faultClient(clientName(id)) : messages.faultServer(name(id)),
         }))}
         onChange={(id) => setChosen(id as ProcessId)}
       />

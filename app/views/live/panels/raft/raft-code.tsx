@@ -5,6 +5,8 @@ import { useLang, useMessages } from "../../../../i18n/store.ts";
 import { useText } from "../../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../../playback/live/use.ts";
 import { useThrottledView } from "../../../../playback/live/use-throttled.ts";
+import { namer } from "../../../../shared/view/facts.ts";
+import { nameList } from "../../process-name.tsx";
 import { PANEL_MESSAGES } from "../messages.ts";
 import { lastLines, LISTING } from "./listing.ts";
 import css from "./raft-code.module.css";
@@ -22,9 +24,12 @@ export default function RaftCode() {
           <h3>{localize(when, lang)}</h3>
           {lines.map((line) => {
             const here = view.memberIds.filter((id) => last.get(id) === line);
+            const discs = here.map(namer(view, "disc"));
             return (
               <div key={line.code} className={css["line"]} data-here={here.length > 0 ? "" : undefined}>
-                <b title={here.join(" ")}>{here.length > 2 ? `${here[0]}+${here.length - 1}` : here.join(" ")}</b>
+                <b title={nameList(view, here, "full")}>
+                  {discs.length > 2 ? `${discs[0]}+${discs.length - 1}` : discs.join(" ")}
+                </b>
                 {line.rule === undefined ? <code>{line.code}</code> : <Rule code={line.code} rule={line.rule} />}
               </div>
             );

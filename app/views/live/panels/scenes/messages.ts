@@ -30,6 +30,7 @@ const EN = {
     crashed: (name) => `What if ${name} had not crashed?`,
     paused: (name) => `What if ${name} had not paused?`,
     "cut-off": (name) => `What if ${name} had stayed connected?`,
+    "site-lost": (name) => `What if ${name} had not been lost?`,
     partitioned: () => "What if there were no partition?",
   } as Readonly<Record<string, (name: string) => string>>,
 };
@@ -63,6 +64,7 @@ const ZH: typeof EN = {
     crashed: (name) => `如果 ${name} 没宕机呢？`,
     paused: (name) => `如果 ${name} 没停顿呢？`,
     "cut-off": (name) => `如果 ${name} 没被隔离呢？`,
+    "site-lost": (name) => `如果 ${name} 没断电呢？`,
     partitioned: () => "如果没有分区呢？",
   },
 };

@@ -1,13 +1,13 @@
 /** The “What happened” panel, which narrates the user's run as numbered scenes, with follow-up questions and related stories. */
 import { TOPICS } from "virtual:stories/topics";
 import { useContext, useState } from "react";
-import { clientName, type Command, nameOf, type RunScene, isFault } from "../../../../../engine/index.ts";
+import { clientName, type Command, isFault, lostSitesAt, nameOf, type RunScene } from "../../../../../engine/index.ts";
 import { topicAndTitle } from "../../../../i18n/messages.ts";
 import { useLang, useMessages } from "../../../../i18n/store.ts";
 import { usePlayer, useRunState, useView } from "../../../../playback/live/use.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { readRunState } from "../../../../playback/store/run-state.ts";
-import { leaderId } from "../../../../shared/view/facts.ts";
+import { accountFor, leaderId } from "../../../../shared/view/facts.ts";
 import { ShowPanel } from "../../../../shared/ui/show-panel.ts";
 import { clickOn, commandFor } from "../../../stage/faults.ts";
 import { WhyButton } from "../../../why-button/why-button.tsx";
@@ -93,8 +93,8 @@ function Questions({ scenes }: { readonly scenes: readonly RunScene[] }) {
   const isUndoable = ({ what, at, means }: RunScene): boolean =>
     means === "harm" || (what === "settings-changed" && actionTimes.includes(at));
   const [fault, last] = [scenes.slice(-RECENT).findLast(isUndoable), scenes.at(-1)];
-  const name = ({ process }: RunScene): string =>
-    process === null ? "" : nameOf(readRunState(player.runId).view, process);
+  const name = ({ process, figures }: RunScene): string =>
+    process === null ? String(figures["site"] ?? "") : nameOf(readRunState(player.runId).view, process, "title");
   return (
     <div className={css["links"]}>
       {last === undefined || isFault(last) || last.event === 0 ? null : (
@@ -149,9 +149,12 @@ function request({ lab, etcd }: Mirror, labels: Labels): Suggestion {
 
 function repair(view: Mirror, labels: Labels): Suggestion | null {
   const { members, clients, cuts } = view;
+  const [lost] = lostSitesAt(accountFor(view), view.at);
+  if (lost !== undefined)
+    return [labels.bringBack(lost.name), { type: "restore-site", site: view.topology.sites.indexOf(lost) }];
   const stopped = [...clients.values(), ...members.values()].find(({ liveness }) => liveness !== "running");
   if (stopped === undefined) return cuts.size === 0 ? null : [labels.heal, { type: "heal" }];
-  const name = nameOf(view, stopped.id);
+  const name = nameOf(view, stopped.id, "title");
   return [labels.bringBack(name), clickOn(stopped).command];
 }
 

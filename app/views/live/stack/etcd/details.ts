@@ -1,5 +1,5 @@
 /** Says what a step did to etcd, and what its faults have cost. */
-import { clientName } from "../../../../../engine/index.ts";
+import { clientName, nameOf } from "../../../../../engine/index.ts";
 import { hasLock } from "../../../stage/lock/card-model.ts";
 import { lockHeadline } from "../../../picture/headline/lock-headline.ts";
 import { isApplied } from "../../../picture/model/chain.ts";
@@ -35,7 +35,8 @@ const stepEffect: OwnDetails["stepEffect"] = ({ before, after, client: id }, lan
 
 const stepRemark: OwnDetails["stepRemark"] = ({ before, after, client: id }, lang) => {
   const won = after.candidacies.findLast(({ outcome, pre, to }) => outcome === "won" && !pre && (to ?? 0) > before.at);
-  const election = won === undefined ? null : DETAIL_MESSAGES[lang].step.elected(won.candidate, won.term);
+  const election =
+    won === undefined ? null : DETAIL_MESSAGES[lang].step.elected(nameOf(after, won.candidate, "title"), won.term);
   const client = after.lab?.clients.find((one) => one.id === id);
   const reason = client?.setback && client.setback.at >= before.at ? setbackOf(after, client, lang)?.sentence : null;
   return [reason, election].filter(Boolean).join(" ") || null;

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
-import { isDown, type MemberView, type Micros, MS } from "../../../../../engine/index.ts";
+import { isDown, type MemberView, type Micros, MS, nameOf } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
+import { namer } from "../../../../shared/view/facts.ts";
 import { DETAIL_MESSAGES } from "./detail-messages.ts";
 import { ServerFacts, type ServerMenuProps } from "./popups.tsx";
 
@@ -22,11 +23,12 @@ export function MemberFacts({ scene, id, state }: Props) {
   const { view, language } = scene;
   const { panel } = DETAIL_MESSAGES[language.lang];
   const member = view.members.get(id);
-  if (member === undefined) return id;
+  const name = namer(view, "title");
+  if (member === undefined) return name(id);
   const { leader, term, votedFor, lastIndex, commit, liveness, role, panic } = member;
   const follows = role === "follower" && liveness === "running" && leader !== null;
   const facts = [
-    [panel.votedFor, votedFor],
+    [panel.votedFor, votedFor && name(votedFor)],
     [panel.lastEntry, lastIndex],
     [panel.committed, isDown(liveness) ? null : commit],
     state,
@@ -35,7 +37,7 @@ export function MemberFacts({ scene, id, state }: Props) {
   return (
     <ServerFacts
       {...{ scene, id, facts }}
-      title={follows ? panel.follows(id, leader, term) : undefined}
+      title={follows ? panel.follows(nameOf(view, id), name(leader), term) : undefined}
       remark={panic?.message}
     />
   );
