@@ -66,7 +66,7 @@ function obstacleStep(
 ): ExplanationStep | undefined {
   const { kind, at } = obstacle;
   const { bands, cuts } = reader.chart;
-  if (kind === "crash" || kind === "stop" || kind === "pause") {
+  if ((kind === "crash" && obstacle.site === undefined) || kind === "stop" || kind === "pause") {
     const outage = bands.findLast((band) => band.lane === lane && isOutage(band) && covers(band, at));
     const step = outage?.from === at && (outage.kind === "paused") === (kind === "pause") && outageStep(reader, outage);
     if (step) return step;

@@ -1,6 +1,6 @@
 /** The dialog that compares the current branch with another, and lists, renames and deletes branches. */
 import { useCallback, useState } from "react";
-import { BRANCH_NAME_MAX, type Branches, type RunRecording } from "../../../engine/index.ts";
+import { BRANCH_NAME_MAX, type Branches, type RunRecording, type TopologyView } from "../../../engine/index.ts";
 import css from "./branches.module.css";
 import { BranchComparison } from "./comparison.tsx";
 import { type BranchStrings, MESSAGES } from "./messages.ts";
@@ -13,14 +13,14 @@ import { TextField } from "../../shared/ui/field.tsx";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { useComparison } from "./use-comparison.ts";
 
-export default function BranchesDialog({ compared }: { readonly compared: number }) {
+export default function BranchesDialog({ compared, topology }: Pick<Props, "compared" | "topology">) {
   const strings = useMessages(MESSAGES);
   const playback = usePlayback();
   const run = useAsync(useCallback(() => playback.recording(), [playback]));
   if (!run || run instanceof Error) return null;
   return (
     <Dialog wide title={strings.heading} close={strings.stage.close} onClose={() => playback.compare(undefined)}>
-      <Comparison {...{ run, compared, strings }} />
+      <Comparison {...{ run, compared, strings, topology }} />
     </Dialog>
   );
 }
@@ -28,12 +28,14 @@ export default function BranchesDialog({ compared }: { readonly compared: number
 interface Props {
   readonly run: RunRecording;
   readonly compared: number;
+  readonly topology?: TopologyView | undefined;
   readonly strings: BranchStrings;
 }
 
-function Comparison({ run, compared, strings }: Props) {
+function Comparison({ run, compared, strings, topology }: Props) {
   const playback = usePlayback();
   const origin = playback.position().origin;
+
   const [{ name, futures: branches = [] }, setEdited] = useState<Branches>(run);
   const other = branches[compared] ?? run;
   const { fork } = useComparison(other.commands);
@@ -50,7 +52,7 @@ function Comparison({ run, compared, strings }: Props) {
     void playback.switchBranch(compared);
     playback.compare(undefined);
   };
-  const names = namesOf([shown, other], origin, strings);
+  const names = namesOf([shown, other], origin, strings, topology);
   return (
     <>
       <BranchComparison {...{ fork, names, strings }}>
@@ -67,7 +69,7 @@ function Comparison({ run, compared, strings }: Props) {
           {strings.shown}
         </li>
         {branches.map((branch, i) => {
-          const called = nameOf(branch, shown, origin, strings);
+          const called = nameOf(branch, shown, origin, strings, topology);
           const rename = (given: string | undefined): void =>
             change({ futures: branches.with(i, { ...branch, name: given }) });
           return (

@@ -53,7 +53,8 @@ function headlineOf(
   const first = mostSerious[0] ?? mostSerious[1];
   const [only, ...more] = fork.differing;
   if (answers > 0 && more.length === 0) return strings.answers(answers);
-  if (!isSerious && only !== undefined && more.length === 0) return strings.only(nameIn(fork.replays[0].account, only));
+  if (!isSerious && only !== undefined && more.length === 0)
+    return strings.only(nameIn(fork.replays[0].account, only, "title"));
   if (first === undefined) return only === undefined ? strings.nothing : strings.alike;
   if (first.kind === "leader" && mostSerious.some((one) => one?.isVacant)) return strings.leaderless;
   return strings.comesTo[isSerious && first.id === "file" ? "lost" : first.kind];

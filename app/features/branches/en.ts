@@ -73,6 +73,8 @@ export const EN = {
     crash: ["{} crashes", "Without the crash"],
     pause: ["{} pauses", "Without the pause"],
     back: ["{} comes back", "{} stays down"],
+    "lose-site": ["{} is lost", "Without the loss of {}"],
+    "restore-site": ["{} comes back", "{} stays down"],
     cut: ["Links are cut", "Without the cut"],
     heal: ["Links are healed", "Links stay cut"],
     drop: ["A message is lost", "Without the lost message"],

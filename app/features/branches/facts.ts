@@ -1,6 +1,6 @@
 /** Lists the facts about one branch at one time, the most serious first. */
 import { memberModel } from "../../views/stage/cluster/model.ts";
-import { clientName, type Micros } from "../../../engine/index.ts";
+import { clientName, type Micros, nameIn } from "../../../engine/index.ts";
 import {
   callsAt,
   type ForkComparison,
@@ -138,16 +138,17 @@ function serverFacts(replay: Replay, at: Micros, { stage, nobody }: BranchString
       id: "leader",
       kind: "leader",
       name,
-      is: leader ? [leader.id, leader.term ?? []].flat().join(" · ") : nobody,
+      is: leader ? [nameIn(replay.account, leader.id, "short"), leader.term ?? []].flat().join(" · ") : nobody,
       isVacant: leader === undefined,
     },
     ...members.map(
       ({ id, role, look }): BranchFact => ({
-        ...serverFact(id, role),
+        id,
+        kind: "stand",
+        name: nameIn(replay.account, id, "short"),
+        is: role,
         ...(look === "isolated" && { remark: stage.lostQuorum }),
       }),
     ),
   ];
 }
-
-const serverFact = (id: string, is: string): BranchFact => ({ id, kind: "stand", name: id, is });

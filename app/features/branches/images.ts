@@ -37,7 +37,11 @@ export function comparisonImages(
 ) {
   const { fork, lanes, difference, strings } = comparison;
   const style = drawStyleOf({ lang: strings.lang, theme });
-  const margins = { left: lanes.some(({ name }) => name.length > 2) ? 64 : 42, right: width >= WIDE_MIN ? 140 : 6 };
+  const hasLongNames = fork.replays[0].account.topology !== undefined;
+  const margins = {
+    left: hasLongNames ? 104 : lanes.some(({ name }) => name.length > 2) ? 64 : 42,
+    right: width >= WIDE_MIN ? 140 : 6,
+  };
   const axis = linearAxis(fork, margins.left, width - margins.left - margins.right);
   const height = lanesHeight(lanes);
   const bands = toMarkup(drawForkedLanes(style, lanes, names, axis, margins.right));

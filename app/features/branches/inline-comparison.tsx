@@ -19,7 +19,12 @@ export default function InlineComparison({ branch }: { readonly branch: number }
   const [strings, playback] = [useMessages(MESSAGES), usePlayback()];
   const { compared, fork } = useComparison(branch);
   const names = compared
-    ? namesOf(namedRuns(compared, strings), playback.position().origin, strings)
+    ? namesOf(
+        namedRuns(compared, strings),
+        playback.position().origin,
+        strings,
+        playback.info().narration?.replay.account.topology,
+      )
     : (["", ""] as const);
   const section = useRef<HTMLElement>(null);
   useEffect(() => {

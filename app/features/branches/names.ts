@@ -1,12 +1,15 @@
 /** Names a branch after the first action that distinguishes it, unless the user has named it. */
 import {
-  both,
   type Both,
+  both,
   type Branch,
+  type Command,
+  givenName,
   type Micros,
   processName,
   type Recorded,
   type RunSpec,
+  type TopologyView,
 } from "../../../engine/index.ts";
 import { localize } from "../../i18n/messages.ts";
 import { type BranchLabel, isSetting, kindOf } from "../../playback/branching.ts";
@@ -20,18 +23,35 @@ export function textOf(label: BranchLabel, strings: BranchStrings): string {
   return "goBack" in label ? strings.goBack[label.goBack] : (strings.actions[label.without][1] ?? "");
 }
 
-export function namesOf([one, other]: Both<NamedBranch>, origin: Micros, strings: BranchStrings): Both<string> {
-  return [nameOf(one, other, origin, strings), nameOf(other, one, origin, strings)];
+export function namesOf(
+  [one, other]: Both<NamedBranch>,
+  origin: Micros,
+  strings: BranchStrings,
+  topology?: TopologyView,
+): Both<string> {
+  return [nameOf(one, other, origin, strings, topology), nameOf(other, one, origin, strings, topology)];
 }
 
-export function nameOf(branch: NamedBranch, other: NamedBranch, origin: Micros, strings: BranchStrings): string {
+export function nameOf(
+  branch: NamedBranch,
+  other: NamedBranch,
+  origin: Micros,
+  strings: BranchStrings,
+  topology?: TopologyView,
+): string {
   if (branch.name !== undefined) return branch.name;
   const [own, lacks] = differenceOf(branch, other);
   const isLab = (branch.spec ?? other.spec)?.config.lab !== undefined;
+  const subjectOf = (command: Command): string => {
+    if ("site" in command) return topology?.sites[command.site]?.name ?? "";
+    if (!("process" in command)) return "";
+    const id = String(command.process);
+    return givenName(topology, id)?.title ?? (isLab ? processName(id) : id);
+  };
+  // The replacement is a function, because a string's "$&" would have a meaning.
   const describe = ({ command }: Recorded, form: 0 | 1): string =>
-    strings.actions[kindOf(command)][form]?.replace(
-      "{}",
-      "process" in command ? (isLab ? processName : String)(String(command.process)) : "",
+    strings.actions["site" in command ? command.type : kindOf(command)][form]?.replace("{}", () =>
+      subjectOf(command),
     ) ?? "";
   // Settings are sent as a whole. If a rule is disabled, the other settings are the same in both branches.
   const [ownRule, theirs] = [own, lacks].map((action) => action !== undefined && kindOf(action.command) === "rule");

@@ -2,7 +2,7 @@
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { intersects } from "../../../engine/api/explain.ts";
-import type { Micros } from "../../../engine/index.ts";
+import { givenName, type Micros } from "../../../engine/index.ts";
 import { Button } from "../../shared/ui/button.tsx";
 import type { DiagramProps } from "./model.ts";
 import css from "./view.module.css";
@@ -31,6 +31,9 @@ export function Lists({ model, charted }: DiagramProps) {
     );
   }, [reader, narrator, from, to]);
   const ofEvent = (event: number): Row => ({ event, at: reader.at(event), what: narrator.event(event) });
+  // A name that a user gave may also be a part of any word.
+  const isNamedIn = (label: string, lane: number): boolean =>
+    givenName(reader.chart.account.topology, reader.id(lane)) === undefined && label.includes(narrator.name(lane));
   const shared = { model, charted };
   return (
     <div className={css["lists"]}>
@@ -45,7 +48,7 @@ export function Lists({ model, charted }: DiagramProps) {
         rowOf={({ began, from, to, label, lane }) => ({
           event: began,
           at: from,
-          what: `${label.includes(narrator.name(lane)) ? "" : `${narrator.name(lane)}: `}${label} (${narrator.span(Math.min(to, reader.chart.endsAt) - from)})`,
+          what: `${isNamedIn(label, lane) ? "" : `${narrator.name(lane)}: `}${label} (${narrator.span(Math.min(to, reader.chart.endsAt) - from)})`,
         })}
       />
       <Table

@@ -5,8 +5,8 @@ import {
   type Account,
   clientName,
   holdAt,
-  type Micros,
   lockNamed,
+  type Micros,
   type ProcessId,
   SECOND,
   spansAt,
@@ -54,12 +54,14 @@ export function placeText(run: Pick<LabTrialRun, "trial">, fault: LabFault, lang
 
 export function faultClause(run: Pick<LabTrialRun, "trial">, { fault, targets }: InjectedLabFault, lang: Lang): string {
   const messages = RUN_MESSAGES[lang];
+  // A diagnosis has no account, so the names come from the configuration.
+  const serverName = (id: ProcessId): string => run.trial.spec.config.topology?.names[Number(id.slice(1)) - 1] || id;
   return messages.faults[fault.kind]({
     who: clientName(fault.client),
     where: placeText(run, fault, lang),
     duration: fault.duration === null ? "" : secondsText(Math.abs(fault.duration), lang),
     system: LOCK_MESSAGES[lang].systems[systemOf(run)].name,
-    servers: fault.target === "leader" ? targets.join(", ") : "",
+    servers: fault.target === "leader" ? targets.map(serverName).join(", ") : "",
     role: messages.roles[serverRoleOf(labOf(run))],
     isBackward: (fault.duration ?? 0) < 0,
   });

@@ -43,6 +43,7 @@ export interface DrawContext extends DiagramInput {
 }
 
 export const LOG_WIDTH = 96;
+const NAMES_WIDTH = 120;
 const PITCH_MIN = 8;
 /** Above this many clients, those that an answer does not involve shrink to this fraction of a lane. */
 const [UNFOLDED_MAX, FOLDED_LANE_WEIGHT] = [8, 0.04];
@@ -71,8 +72,11 @@ export function drawContextOf(scene: DiagramInput, gfx: Renderer, colors: Palett
   const showsEntries = chart.entries.size > 0 && chart.lanes.every(({ kind }) => kind !== "resource");
   const hasLogs = isWide && showsEntries;
   const logs = hasLogs ? LOG_WIDTH : 0;
-  const names = Math.max(...lanes.map((lane) => gfx.measure(narrator.name(lane), { fill: "", size: 13, bold: true })));
-  const left = Math.min(120, Math.max(32, Math.ceil(names) + 16)) + 10 + logs;
+  const type = { fill: "", size: 13, bold: true };
+  const names = Math.max(
+    ...lanes.map((lane) => gfx.measure(longestFitting(gfx, narrator.wordings(lane), NAMES_WIDTH - 16, type), type)),
+  );
+  const left = Math.min(NAMES_WIDTH, Math.max(32, Math.ceil(names) + 16)) + 10 + logs;
   const plot = {
     x: frame.x + left,
     y: frame.y,
@@ -155,4 +159,14 @@ export function eventAt({ targets }: DrawContext, [x, y]: XY): number {
     if (distance <= HIT_RADIUS && distance + rank <= best.score) best = { event, score: distance + rank };
   }
   return best.event;
+}
+
+/** The first wording that fits, or else the last. */
+export function longestFitting(
+  gfx: Renderer,
+  wordings: readonly string[],
+  room: number,
+  type: CanvasTextStyle,
+): string {
+  return wordings.find((text) => gfx.measure(text, type) <= room) ?? wordings.at(-1) ?? "";
 }

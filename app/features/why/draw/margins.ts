@@ -1,7 +1,7 @@
 /** Draws the lanes' names, each server's log at both ends of the window, and the entries that changed between. */
 import { cell, covers } from "../../../../engine/api/explain.ts";
 import { boxAt, segment } from "./renderer.ts";
-import { isFree, LOG_WIDTH, type DrawContext, truncateText } from "./context.ts";
+import { type DrawContext, isFree, LOG_WIDTH, longestFitting, truncateText } from "./context.ts";
 
 export function drawNames(ctx: DrawContext): void {
   const { gfx, colors, lanes, reader, narrator, frame, plot, pitch, hasLogs } = ctx;
@@ -9,7 +9,7 @@ export function drawNames(ctx: DrawContext): void {
   const type = { fill: colors.ink, size: Math.min(13, Math.round(pitch) + 1), bold: true, centred: true };
   for (const lane of lanes) {
     const [at, kind] = [[frame.x + 1 + room / 2, ctx.y(lane)] as const, reader.chart.lanes[lane]?.kind];
-    const name = truncateText(ctx, narrator.name(lane), room - 8, type);
+    const name = truncateText(ctx, longestFitting(gfx, narrator.wordings(lane), room - 8, type), room - 8, type);
     if (pitch >= 34 && (kind === "server" || kind === "client"))
       gfx.box(
         boxAt(at, Math.max(30, gfx.measure(name, type) + 10), 30),

@@ -91,7 +91,7 @@ export function drawOverview(ctx: DrawContext): void {
     drawBar(ctx, ribbon, { x: left, y: y + 4, width: right - left, height: 14 });
     const fill = colors.ink;
     if (ribbon.kind !== "stale-holder")
-      label(ctx, [narrator.name(ribbon.lane)], [left + 5, y + 11], right - left - 8, { fill, size: 11, bold: true });
+      label(ctx, narrator.wordings(ribbon.lane), [left + 5, y + 11], right - left - 8, { fill, size: 11, bold: true });
   }
   let next = overview.x + overview.width + 6;
   for (const note of reader.faults.toReversed()) {

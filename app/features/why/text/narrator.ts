@@ -1,8 +1,9 @@
 /** Describes a chart's events, faults and answers in the page's language. */
+import { withNames } from "../../../views/picture/headline/named-params.ts";
 import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
 import type { AnswerPhrase, ChartReader } from "../../../../engine/api/explain.ts";
 import { causeWords, PRESENT } from "../../../../engine/api/incidents.ts";
-import { type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
+import { givenName, type Micros, MS, type Note, present, type Recorded, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages, inLang } from "../../../i18n/messages.ts";
 import { noteLine, noteText } from "../../../views/picture/headline/note-text.ts";
@@ -36,6 +37,11 @@ export class Narrator {
     return kind === "leases" ? this.strings.leases : name;
   }
 
+  /** The longest first, for a drawing that measures its room. */
+  wordings(lane: number): readonly string[] {
+    return givenName(this.#reader.chart.account.topology, this.#reader.id(lane))?.wordings ?? [this.name(lane)];
+  }
+
   names(lanes: readonly number[]): string {
     const names = lanes.map((lane) => this.name(lane) || this.strings.stranger);
     if (names.length > NAMES_MAX) return this.strings.many(names.length);
@@ -62,7 +68,8 @@ export class Narrator {
       const words = causeWords(phrase.cause, PRESENT, (id) => this.name(this.#reader.laneOf(id)));
       return this.strings.sentence(inLang(present(words, "a cause"), this.#language.lang));
     }
-    if (phrase.kind === "breach") return describeViolation(this.#language, phrase.violation);
+    if (phrase.kind === "breach")
+      return describeViolation(this.#language, phrase.violation, this.#reader.chart.account);
     const named = (ids: string): string => this.names(ids.split(" ").map((id) => this.#reader.laneOf(id)));
     return (this.strings.says[phrase.kind] as (figures: object) => string)({
       ...phrase,
@@ -95,8 +102,9 @@ export class Narrator {
   }
 
   /** A label of one or two words. */
-  fault({ what, process }: Note): string {
-    return `${this.name(this.#reader.laneOf(process))} ${this.#language.find(`fault.${what}`) ?? what}`.trim();
+  fault({ what, process, figures }: Note): string {
+    const subject = process === null ? (figures["site"] ?? "") : this.name(this.#reader.laneOf(process));
+    return `${subject} ${this.#language.find(`fault.${what}`) ?? what}`.trim();
   }
 
   faults(checked: FaultCheck): string {
@@ -116,7 +124,8 @@ export class Narrator {
   #faultText(index: number, commands: readonly Recorded[]): string {
     const { at, command } = present(commands[index], "a command");
     const [from = 0, to = Infinity] = this.#reader.chart.commands.slice(index, index + 2);
-    const note = this.#reader.faults.find((one) => one.at === at && from <= one.event && one.event < to);
+    const notes = this.#reader.faults.filter((one) => one.at === at && from <= one.event && one.event < to);
+    const note = notes.find(({ what }) => what.startsWith("site-")) ?? notes[0];
     const who = "client" in command ? command.client : "process" in command ? command.process : null;
     const title = `${this.name(this.#reader.laneOf(who))} ${this.#language.text(`command.${command.type}`)}`.trim();
     const isNamed = note !== undefined && this.#language.find(`fault.${note.what}`) != null;
@@ -139,7 +148,7 @@ export class Narrator {
     const [rule, { rules, because }] = [String(figures["rule"]), this.strings];
     return rule in rules
       ? rules[rule as keyof typeof rules]
-      : because(this.#language.translateText("rule", rule, figures));
+      : because(this.#language.translateText("rule", rule, withNames(figures, this.#reader.chart.account)));
   }
 
   #describeMessage(event: number, type: string): string | undefined {
