@@ -1,10 +1,12 @@
 /** Builds a chart's detail tables: every event, message, timer, fsync and log entry in a window of the run. */
 import type { Micros } from "../base/units.ts";
+import type { ProcessId } from "../bus/command.ts";
 import type { Message } from "../raft/types.ts";
 import type { EntryShown } from "../replica/events.ts";
 import { describeMessage, describeSegment } from "../run/fold/describe.ts";
 import type { TraceEvent, SimulatorEvent } from "../bus/events.ts";
 import type { Described, DescribeData } from "../systems/contract/describe.ts";
+import { namedChange } from "../trace/names.ts";
 import { type Chart, COLUMNS, OPEN, type Tables } from "./chart.ts";
 import type { LaneIndex } from "./lanes.ts";
 import { cell, TableBuilder, StringPool } from "./table.ts";
@@ -19,6 +21,7 @@ export class DetailBuilder {
   first = 0;
   readonly #lanes: LaneIndex;
   readonly #describe: DescribeData;
+  readonly #nameOf: (id: ProcessId) => string;
   readonly #texts = new StringPool();
   readonly #events = new TableBuilder(COLUMNS.events);
   readonly #messages = new TableBuilder(COLUMNS.messages);
@@ -36,9 +39,10 @@ export class DetailBuilder {
   /** Entry labels, keyed by "term/index". */
   readonly #labels = new Map<string, string>();
 
-  constructor(lanes: LaneIndex, describe: DescribeData) {
+  constructor(lanes: LaneIndex, describe: DescribeData, nameOf: (id: ProcessId) => string) {
     this.#lanes = lanes;
     this.#describe = describe;
+    this.#nameOf = nameOf;
   }
 
   get size(): number {
@@ -221,7 +225,8 @@ export class DetailBuilder {
 
   #append({ id, at }: TraceEvent, lane: number, entries: readonly EntryShown[]): void {
     const log = (this.#logs[lane] ??= []);
-    for (const { index, term, label } of entries) {
+    for (const { index, term, kind, label: given } of entries) {
+      const label = kind === "config" || given.startsWith("publish ") ? namedChange(given, this.#nameOf) : given;
       this.#labels.set(`${term}/${index}`, label);
       const row = this.#entries.addRow();
       const { columns } = this.#entries;

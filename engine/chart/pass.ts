@@ -6,6 +6,7 @@ import { RunExecution } from "../run/execution.ts";
 import { NO_LIMIT } from "../run/position.ts";
 import type { ProcessId, Recorded } from "../bus/command.ts";
 import type { TraceEvent } from "../bus/events.ts";
+import { nameIn } from "../trace/account.ts";
 import { isFault, type Note } from "../trace/view.ts";
 import { bandsOf } from "./bands.ts";
 import { type Chart, type ChartInterval, covers, OPEN } from "./chart.ts";
@@ -34,8 +35,10 @@ export class ChartPass {
     this.detailed = { from, to: OPEN };
     this.#maxEvents = maxEvents;
     this.#lanes = new LaneIndex(registry.sim(spec).processes, lab === undefined ? null : clients);
-    this.#detail = new DetailBuilder(this.#lanes, describe);
+
     this.live = new RunExecution(spec, null, registry, { hashes: false, isComplete: true });
+    const { account } = accountIn(this.live.fold.keyframe());
+    this.#detail = new DetailBuilder(this.#lanes, describe, (id) => nameIn(account, id, "short"));
     this.live.listener = (traced) => this.#add(traced);
   }
 

@@ -60,7 +60,12 @@ function useMemberModel(id: ProcessId): MemberModel {
   return useView(
     useShallow((view) => {
       const cluster = clusterOf(view);
-      return memberModel(cluster.members.find((member) => member.id === id) ?? newMember(id), cluster, strings);
+      return memberModel(
+        cluster.members.find((member) => member.id === id) ?? newMember(id),
+        cluster,
+        strings,
+        view.topology,
+      );
     }),
   );
 }

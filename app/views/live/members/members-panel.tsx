@@ -2,7 +2,7 @@
 import { nameOf } from "../../../../engine/index.ts";
 import { useLanguage } from "../../../i18n/use-text.ts";
 import { usePlayer, useView } from "../../../playback/live/use.ts";
-import { clusterOf } from "../../../shared/view/facts.ts";
+import { clusterOf, namer } from "../../../shared/view/facts.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { clickOn, faultLabel } from "../../stage/faults.ts";
 import { memberModel } from "../../stage/cluster/model.ts";
@@ -27,7 +27,7 @@ export default function MembersPanel() {
         {[...view.members.values()].map((member) => {
           const { name, command } = clickOn(member);
           return (
-            <MemberInside key={member.id} model={insideModel(liveFacts(member, view, etcd), lang)}>
+            <MemberInside key={member.id} model={insideModel(liveFacts(member, view, etcd), lang, namer(view, "full"))}>
               <b>
                 {nameOf(view, member.id, "title")} · {memberModel(member, cluster, strings).role}
               </b>

@@ -1,5 +1,5 @@
 /** Describes the entries of the log grid in sentences. */
-import { type MemberView, nameOf, type ProcessId, type SimulationView } from "../../../../engine/index.ts";
+import { type MemberView, namedChange, nameOf, type ProcessId, type SimulationView } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { cellAt } from "../../../shared/view/entries.ts";
 import { isCutShort } from "../../stage/log/rows.ts";
@@ -21,6 +21,8 @@ export function describeEntry({ lang, text }: Language, view: Logs, id: ProcessI
   if (log !== undefined && index < log.firstIndex)
     return (isCutShort(log) ? messages.logOlder : messages.logCompacted)(name, log.firstIndex - 1);
   if (member === undefined || cell === undefined) return messages.logNone(name, index);
-  const what = text(`log.kind.${cell.kind}`, { label: cell.label });
+  const isAboutMembers = cell.kind === "config" || cell.label.startsWith("publish ");
+  const label = isAboutMembers ? namedChange(cell.label, (other) => nameOf(view, other)) : cell.label;
+  const what = text(`log.kind.${cell.kind}`, { label });
   return messages.logEntry(name, index, what, cell.term, messages.logState[cellState(member, index)]);
 }
