@@ -41,7 +41,7 @@ describe("a chart", () => {
   });
 
   it("shows the recovered entries after a crash that lost their unsynced replacements", () => {
-    const detail = new DetailBuilder(new LaneIndex([], null), () => ({}) as never);
+    const detail = new DetailBuilder(new LaneIndex([], null), () => ({}) as never, String);
     const entry = (index: number, term: number) => ({ index, term, label: `${term}/${index}` });
     const events = [
       { type: "entries-shown", entries: [entry(1, 1), entry(2, 1)] },

@@ -225,8 +225,8 @@ export class DetailBuilder {
 
   #append({ id, at }: TraceEvent, lane: number, entries: readonly EntryShown[]): void {
     const log = (this.#logs[lane] ??= []);
-    for (const { index, term, kind, label: given } of entries) {
-      const label = kind === "config" || given.startsWith("publish ") ? namedChange(given, this.#nameOf) : given;
+    for (const { index, term, label: given } of entries) {
+      const label = given.startsWith("publish ") ? namedChange(given, this.#nameOf) : given;
       this.#labels.set(`${term}/${index}`, label);
       const row = this.#entries.addRow();
       const { columns } = this.#entries;
