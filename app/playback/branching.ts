@@ -52,8 +52,10 @@ export type ActionKind =
 
 const KINDS: Partial<Record<Command["type"], ActionKind>> = {
   crash: "crash",
+  "lose-site": "crash",
   pause: "pause",
   restart: "back",
+  "restore-site": "back",
   resume: "back",
   cut: "cut",
   partition: "cut",

@@ -12,8 +12,19 @@ export function clientName(id: string): string {
 /** The display name of any process. A server is shown by its id. */
 export const processName = (id: string): string => (id.startsWith("c") ? clientName(id) : id);
 
+/** Gives a process the name that readers know it by. */
+export type Namer = (id: ProcessId) => string;
+
+/** Names the members of a note's list, which has spaces between their ids. A name may have spaces of its own. */
+export function namedList(ids: string | number | null | undefined, nameOf: Namer): string {
+  const names = String(ids)
+    .split(" ")
+    .map((id) => nameOf(id as ProcessId));
+  return names.join(" ") === ids ? ids : names.join(", ");
+}
+
 /** The label of a membership entry, such as "add learner n4, remove n2", in which each step ends in a member's id. */
-export const namedChange = (label: string, nameOf: (id: ProcessId) => string): string =>
+export const namedChange = (label: string, nameOf: Namer): string =>
   label.replaceAll(/n\d+(?=,|$)/g, (id) => nameOf(id as ProcessId));
 
 /** A value that a program has built from its client's id, such as the owner `c2/476d`, with the client's name instead. */

@@ -71,8 +71,11 @@ it.each([
   expect([forms("full", ...names), forms("short", ...names), forms("disc", ...names)]).toEqual([names, short, disc]);
 });
 
-it("keeps the last word whole, however long it is", () => {
+it("keeps the last word whole, unless no title has room for it", () => {
   expect(forms("short", "etcd-averyveryverylongword", "etcd-b")).toEqual(["…averyveryverylongword", "etcd-b"]);
+  expect(forms("title", `${"x".repeat(62)}1`, `${"x".repeat(62)}2`)).toEqual(
+    [1, 2].map((end) => `${"x".repeat(11)}…${"x".repeat(11)}${end}`),
+  );
 });
 
 it("gives no two names the same wording", () => {

@@ -2,7 +2,7 @@
 import type { ProcessId } from "../bus/command.ts";
 import type { MemberName } from "./topology.ts";
 
-/** The most characters that each form aims at. A last word that is longer stays whole. */
+/** The most characters that each form aims at. A longer last word stays whole, unless not even a title has room for it. */
 const LENGTHS = { title: 24, short: 12, disc: 3 };
 
 const SEPARATOR = /[-._:/\s]/;
@@ -60,10 +60,17 @@ function monogramsOf(names: readonly string[], ids: readonly ProcessId[]): strin
   return kinds.find(fit) ?? ids.map((id) => id.slice(1));
 }
 
+function withoutMiddle(word: string): string {
+  const signs = Array.from(word);
+  const half = LENGTHS.title / 2;
+  return signs.length <= LENGTHS.title ? word : [...signs.slice(0, half - 1), "…", ...signs.slice(-half)].join("");
+}
+
 /** @param given each named member with its name */
 export function memberNames(given: readonly (readonly [ProcessId, string])[]): Record<string, MemberName> {
   const names = given.map(([, name]) => name);
   const wordings = wordingsOf(names);
+  const cut = wordings.map((own) => withoutMiddle(own.at(-1) ?? ""));
   const monograms = monogramsOf(
     names,
     given.map(([id]) => id),
@@ -71,7 +78,8 @@ export function memberNames(given: readonly (readonly [ProcessId, string])[]): R
   return Object.fromEntries(
     given.map(([id, full], i): [ProcessId, MemberName] => {
       const own = wordings[i] ?? [];
-      const within = (length: number): string => own.find((text) => lengthOf(text) <= length) ?? own.at(-1) ?? full;
+      const within = (length: number): string =>
+        own.find((text) => lengthOf(text) <= length) ?? (areDistinct(cut) ? cut[i] : own.at(-1)) ?? full;
       const forms = { full, title: within(LENGTHS.title), short: within(LENGTHS.short), disc: monograms[i] ?? id };
       return [id, { ...forms, wordings: own }];
     }),

@@ -1,5 +1,5 @@
 /** The sandbox's headline, for a moment of a replay. */
-import type { Micros } from "../../../engine/index.ts";
+import { type Micros, nameIn, type ProcessId } from "../../../engine/index.ts";
 import { clusterAt, type Replay } from "../../../engine/api/replay.ts";
 import { languageOf } from "../../i18n/language.ts";
 import type { Lang } from "../../i18n/lang.ts";
@@ -23,9 +23,10 @@ export function headlineAt(replay: Replay, at: Micros, lang: Lang): { title: str
     .flatMap(({ samples }) => samples)
     .reduce((most, [from, sample]) => (from <= at ? Math.max(most, sample.commit) : most), head.commit);
   const language = languageOf(lang);
+  const name = (id: ProcessId): string => nameIn(replay.account, id, "title");
   return {
-    title: partitionText(language, head) ?? describeStatus(language, head.status),
-    detail: headlineDetails(language, { ...head, commit }),
+    title: partitionText(language, head, name) ?? describeStatus(language, head.status, name),
+    detail: headlineDetails(language, { ...head, commit }, name),
   };
 }
 

@@ -182,7 +182,7 @@ it("names the lost site as the cause of an election, on the timeline and in a br
   const { view, spec } = run;
   expect(whyTexts(run, "en")).toEqual(
     expect.arrayContaining([
-      "Frankfurt is lost, and the leader with it.",
+      "Frankfurt is lost.",
       expect.stringContaining("Frankfurt site lost (6.0\u00a0s)"),
     ]),
   );

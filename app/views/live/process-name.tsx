@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { type NameForm, nameOf, type ProcessId } from "../../../engine/index.ts";
+import { namedList, type NameForm, nameOf, type Namer, type ProcessId } from "../../../engine/index.ts";
 import { useView } from "../../playback/live/use.ts";
 import { namer } from "../../shared/view/facts.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
@@ -10,7 +10,7 @@ export function ProcessName({ id, form }: { readonly id: ProcessId; readonly for
 }
 
 /** Names members. Unlike `namer`, it needs no view, so its component does not render again as the run moves. */
-export function useMemberNamer(form: NameForm): (id: ProcessId) => string {
+export function useMemberNamer(form: NameForm): Namer {
   const topology = useView((view) => view.topology);
   return (id) => nameOf({ etcd: null, topology }, id, form);
 }
@@ -19,5 +19,5 @@ export const hasNames = ({ topology }: Mirror): boolean => Object.keys(topology.
 
 /** Ids stand side by side. Names need commas, because they may contain spaces. */
 export function nameList(view: Mirror, ids: readonly ProcessId[], form: NameForm): string {
-  return ids.map(namer(view, form)).join(hasNames(view) ? ", " : " ");
+  return namedList(ids.join(" "), namer(view, form));
 }

@@ -105,8 +105,8 @@ export function clickOn(target: FaultTarget): FaultOffer {
 }
 
 /** What that click does, in words. */
-export function clickLabel({ id, liveness }: FaultTarget, lang: Lang): string {
-  return FAULT_MESSAGES[lang][liveness === "running" ? "crash" : liveness === "paused" ? "resume" : "restart"](id);
+export function clickLabel({ liveness }: FaultTarget, name: string, lang: Lang): string {
+  return FAULT_MESSAGES[lang][liveness === "running" ? "crash" : liveness === "paused" ? "resume" : "restart"](name);
 }
 
 /** The second half of a double click would hit the next leader, or the next repair. A key press has no clicks. */

@@ -62,7 +62,7 @@ const touches = (plate: PlateMark, line: Box): boolean =>
 /** A wire or a link is always there, whereas a trail, with its arrows and its channel, passes. */
 const isWire = (mark: Mark): mark is LineMark => mark.is === "line" && mark.arrows === undefined && !mark.isBlunt;
 
-function runsThrough({ path }: LineMark, line: Box): boolean {
+export function runsThrough({ path }: LineMark, line: Box): boolean {
   const centre = centreOf(line);
   return path.slice(1).some((to, i) => {
     const from = path[i]!;

@@ -1,7 +1,8 @@
 /** Words why an election began: in the present for its first step, and in the past for what is said afterwards. */
 import type { ElectionCause, Obstacle, ObstacleKind } from "../../trace/election-cause.ts";
+import type { Namer } from "../../trace/names.ts";
 import type { Localized } from "../story.ts";
-import { be, listed, type Namer, PAST, roughTime, sentence, siteLost, type Tense } from "./phrases.ts";
+import { be, listed, PAST, roughTime, sentence, siteLost, type Tense } from "./phrases.ts";
 
 interface Parts {
   readonly leader: string;

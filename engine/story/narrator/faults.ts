@@ -1,11 +1,12 @@
 /** Faults and repairs: the action, and then what it means for a client or for the cluster's quorum. */
 import { type Micros, MS } from "../../base/units.ts";
 import { type Account, nameIn } from "../../trace/account.ts";
+import { namedList } from "../../trace/names.ts";
 import type { NameForm } from "../../trace/topology.ts";
 import type { Note } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";
 import type { Localized } from "../story.ts";
-import { namedList, type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
+import { type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
 import { PRESENT, sentence, siteLost } from "./phrases.ts";
 
 interface Fault extends Pick<Narration, "related"> {

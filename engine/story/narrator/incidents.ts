@@ -3,8 +3,9 @@ import { type Micros, MS } from "../../base/units.ts";
 import type { LinkEnds, ProcessId } from "../../bus/command.ts";
 import type { ServerFault } from "../../trace/faults.ts";
 import type { HolderFault, Incident, LockOutcome } from "../../trace/incident.ts";
+import type { Namer } from "../../trace/names.ts";
 import type { Localized } from "../story.ts";
-import { be, listed, type Namer, PAST, PRESENT, roughTime, sentence, siteLost, type Tense } from "./phrases.ts";
+import { be, listed, PAST, PRESENT, roughTime, sentence, siteLost, type Tense } from "./phrases.ts";
 
 function memberFault({ is, who }: Extract<ServerFault, { who: unknown }>, tense: Tense, name: Namer): Localized {
   const [en, zh] = listed(who.map(name));

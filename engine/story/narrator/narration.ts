@@ -1,9 +1,9 @@
 import type { ProcessId } from "../../bus/command.ts";
 import type { Account } from "../../trace/account.ts";
+import type { Namer } from "../../trace/names.ts";
 import type { Note, QuorumView } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";
 import type { Localized } from "../story.ts";
-import type { Namer } from "./phrases.ts";
 
 /** One event in words. The title describes one instant, so it cannot become false. */
 export interface Narration {
@@ -40,14 +40,6 @@ export type Narrations = Readonly<Record<string, (event: Narrated) => Narration 
 export function sentences(...all: readonly (Localized | false | null | undefined)[]): Localized | undefined {
   const given = all.filter((one) => typeof one === "object" && one !== null);
   return given.length === 0 ? undefined : [given.map(([en]) => en).join(" "), given.map(([, zh]) => zh).join("")];
-}
-
-/** Names the members of a note's list, which has spaces between their ids. A name may have spaces of its own. */
-export function namedList(ids: Note["figures"][string] | undefined, nameOf: Namer): string {
-  const names = String(ids)
-    .split(" ")
-    .map((id) => nameOf(id as ProcessId));
-  return names.join(" ") === ids ? ids : names.join(", ");
 }
 
 export const goalName = ({ subject }: Account): Localized =>

@@ -1,13 +1,9 @@
 /** The small parts that the narrator's sentences about incidents are made of. */
 import { type Micros, MS, SECOND } from "../../base/units.ts";
-import type { ProcessId } from "../../bus/command.ts";
 import type { Localized } from "../story.ts";
 
 /** Chooses between an English verb's present and past. */
 export type Tense = (present: string, past: string) => string;
-
-/** Gives a process the name that readers know it by. */
-export type Namer = (id: ProcessId) => string;
 
 export const PRESENT: Tense = (present) => present;
 export const PAST: Tense = (_, past) => past;

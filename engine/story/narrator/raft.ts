@@ -1,11 +1,11 @@
 /** Elections, failovers, log repair and changes of membership. */
 import { holdAt, spansAt } from "../../trace/account.ts";
 import { causeAt } from "../../trace/election-cause.ts";
-import { namedChange } from "../../trace/names.ts";
+import { namedChange, namedList } from "../../trace/names.ts";
 import type { Localized } from "../story.ts";
 import { causeWords } from "./causes.ts";
 import { PAST } from "./phrases.ts";
-import { namedList, type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
+import { type Narrated, type Narration, type Narrations, sentences } from "./narration.ts";
 
 const CAMPAIGN_CAUSES: Readonly<Record<string, Localized>> = {
   "pre-votes-won": ["A majority granted its pre-vote.", "多数派同意了它的预投票。"],

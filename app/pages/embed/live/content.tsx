@@ -91,7 +91,7 @@ class LiveContent implements EmbedContent {
       step: null,
       stopped: view.violation !== null ? "rule" : isOver ? "end" : null,
       verdict: isOver ? verdict() : null,
-      violation: view.violation && describeViolation(languageOf(lang), view.violation),
+      violation: view.violation && describeViolation(languageOf(lang), view.violation, view),
       failed: problems.findLast(({ kind }) => status === "failed" || kind === "link")?.kind ?? null,
     };
   }

@@ -5,6 +5,7 @@
  * although it has the same words. The headline describes a state, and adds only the sentences that have not been heard
  * since the user's last action. A step announces its own event, however small that is.
  */
+import { isPartOfSiteEvent } from "../../../../engine/api/narrator.ts";
 import { isFault, type Micros, type RunScene, SECOND } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { earliestOf } from "../../../playback/live/lab-run.ts";
@@ -123,7 +124,7 @@ function stepBackNews(from: Mirror, now: Moment, arrival: string, language: Lang
 function eventBetween(earlier: Mirror, later: Mirror, now: Moment, language: Language): string | null {
   const scenes = scenesBetween(earlier, later);
   // One step may pass a fault and its first effects.
-  const scene = scenes.findLast((one) => isFault(one) && !isPartOfSite(one, scenes)) ?? scenes.at(-1);
+  const scene = scenes.findLast((one) => isFault(one) && !isPartOfSiteEvent(one, accountFor(later))) ?? scenes.at(-1);
   return scene ? titleOf(scene, now, language) : smallEvent(earlier, later, language);
 }
 
@@ -131,7 +132,7 @@ function runNews(before: Moment, now: Moment, isNew: IsNew, language: Language):
   const scenes = scenesBetween(before.view, now.view);
   const events = scenes
     .filter(({ at, what }) => isAttended(now, at) && !IN_TERMINAL.has(what))
-    .filter((scene) => !isPartOfSite(scene, scenes))
+    .filter((scene) => !isPartOfSiteEvent(scene, accountFor(now.view)))
     .slice(-SCENES_MAX)
     .map((scene) => titleOf(scene, now, language));
   const added = isAttended(now, now.view.at) ? headlineNews(now, scenes.at(-1)) : [];
@@ -175,12 +176,6 @@ function isBefore(view: Mirror, other: Mirror): boolean {
 function scenesBetween(earlier: Mirror, later: Mirror): RunScene[] {
   const last = earlier.scenes.at(-1)?.n ?? 0;
   return later.scenes.filter(({ n }) => n > last);
-}
-
-/** One sentence about a site stands for the crashes or restarts of all its processes. */
-function isPartOfSite({ what, at }: RunScene, scenes: readonly RunScene[]): boolean {
-  const whole = what === "crashed" ? "site-lost" : what === "restarted" ? "site-restored" : null;
-  return scenes.some((other) => other.what === whole && other.at === at);
 }
 
 function titleOf(scene: RunScene, { state }: Moment, language: Language): string {

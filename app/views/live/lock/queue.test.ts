@@ -5,8 +5,10 @@ import { LOCK_MESSAGES } from "../../stage/lock/messages.ts";
 import { emptyText, placeOf } from "./queue.tsx";
 
 it("says that nothing is stored only if no server has a copy", () => {
-  const textWith = (copies: object) => emptyText(LOCK_MESSAGES.en, labView({ lock: "job", copies } as never));
+  const textWith = (copies: object, replaced: string[] = []) =>
+    emptyText(LOCK_MESSAGES.en, labView({ lock: "job", copies } as never), replaced as never);
   expect([textWith({}), textWith({ n2: "c1" })]).toEqual(["Nothing is stored for job.", "The servers have no holder."]);
+  expect(textWith({ n1: "c3" }, ["n1"])).toBe("The key on n1 no longer counts, because n1 has been replaced.");
 });
 
 it("gives a lost entry no place in the queue", () => {

@@ -1,5 +1,6 @@
 /** What the servers store for the lock: its entries in order, and each system's own state. */
 import { memo, useEffect, useRef } from "react";
+import { useShallow } from "zustand/react/shallow";
 import {
   clientName,
   type Hold,
@@ -8,6 +9,7 @@ import {
   type LabView,
   type ProcessId,
   type QueuePlace,
+  spansAt,
   withClientNames,
 } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
@@ -16,7 +18,8 @@ import { usePlayer, useRunState, useView } from "../../../playback/live/use.ts";
 import { originOf } from "../../../playback/store/selectors.ts";
 import { leaseLevel } from "../../../shared/draw/lease-level.ts";
 import type { LockRow } from "../../../shared/view/lock-facts.ts";
-import { areLeasesStopped, clusterOf } from "../../../shared/view/facts.ts";
+import { accountFor, areLeasesStopped, clusterOf } from "../../../shared/view/facts.ts";
+import type { Mirror } from "../../../shared/view/mirror.ts";
 import { watcherNames } from "../../../shared/view/watchers.ts";
 import { writeText } from "../../../shared/ui/write-text.ts";
 import { describeSession, SESSION_MESSAGES } from "../../session-messages.ts";
@@ -42,6 +45,7 @@ interface Props {
 export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   const messages = useMessages(LOCK_MESSAGES);
   const ranks = useMessages(STACK_MESSAGES);
+  const replaced = useView(useShallow(replacedServers));
   const isListing = lab.goal === "listing";
   if (lab.row !== undefined)
     return (
@@ -52,7 +56,7 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   if (shown.length === 0)
     return (
       <p className={css["single"]} data-empty="">
-        {emptyText(messages, lab)}
+        {emptyText(messages, lab, replaced)}
       </p>
     );
   return (
@@ -78,9 +82,16 @@ export function Queue({ lab, system, shown, hidden, columns, carded }: Props) {
   );
 }
 
+/** The servers that still act as the primary, although another has taken over. */
+const replacedServers = (view: Mirror): ProcessId[] =>
+  spansAt(accountFor(view), view.at, "replaced").map(({ process }) => process);
+
 /** A single server may keep a copy of the key, although that gives nobody the lock. */
-export function emptyText(messages: LockMessages, { isHolderUnknown, copies = {}, lock }: LabView): string {
+export function emptyText(messages: LockMessages, lab: LabView, replaced: readonly ProcessId[]): string {
+  const { isHolderUnknown, copies = {}, lock } = lab;
   if (isHolderUnknown) return messages.holderUnknown;
+  const former = replaced.find((id) => id in copies);
+  if (former !== undefined) return messages.onlyOnReplaced(former);
   return Object.keys(copies).length > 0 ? messages.grantedToNobody : messages.empty(lock);
 }
 
@@ -282,6 +293,7 @@ function ServerCopy({ id, owner }: { readonly id: ProcessId; readonly owner: Pro
   const isCrashed = useView((view) =>
     isDown(clusterOf(view).members.find((one) => one.id === id)?.liveness ?? "running"),
   );
+  const name = useView((view) => (replacedServers(view).includes(id) ? messages.replacedServer(id) : id));
   if (isCrashed) return <li>{messages.crashedServer(id)}</li>;
-  return <li data-holds={owner && ""}>{messages.copy(id, owner === undefined ? null : clientName(owner))}</li>;
+  return <li data-holds={owner && ""}>{messages.copy(name, owner === undefined ? null : clientName(owner))}</li>;
 }

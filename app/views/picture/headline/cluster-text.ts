@@ -1,4 +1,5 @@
 /** Words the cluster's status. */
+import { namedList, type Namer } from "../../../../engine/index.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { ClusterStatus, Headline } from "./cluster-status.ts";
@@ -62,24 +63,28 @@ const MESSAGES = defineMessages({
 });
 
 /** Null unless a leader is active and the cluster is partitioned into two sides. */
-export function partitionText({ lang }: Language, { status, groups, rival }: Headline): string | null {
+export function partitionText(
+  { lang }: Language,
+  { status, groups, rival }: Headline,
+  name: Namer = String,
+): string | null {
   const messages = MESSAGES[lang];
   if (status.is !== "leads" || groups.length !== 2) return null;
-  const { leader } = status;
-  return rival === null ? messages.partitioned(leader) : messages.rivals(leader, rival);
+  const leader = name(status.leader);
+  return rival === null ? messages.partitioned(leader) : messages.rivals(leader, name(rival));
 }
 
-export function describeStatus({ lang }: Language, status: ClusterStatus): string {
+export function describeStatus({ lang }: Language, status: ClusterStatus, name: Namer = String): string {
   const messages = MESSAGES[lang];
   switch (status.is) {
     case "leads":
     case "alone":
     case "leaderPaused":
-      return messages[status.is](status.leader, status.term);
+      return messages[status.is](name(status.leader), status.term);
     case "campaign":
-      return messages.campaign(status.candidate);
+      return messages.campaign(name(status.candidate));
     case "pre-campaign":
-      return messages.preCampaign(status.candidate, status.term);
+      return messages.preCampaign(name(status.candidate), status.term);
     case "campaigns":
       return messages.campaigns(status.count);
     case "majority-down":
@@ -87,7 +92,7 @@ export function describeStatus({ lang }: Language, status: ClusterStatus): strin
     case "majority-apart":
       return messages.majorityApart(status.needed, status.members);
     case "majority-joint":
-      return messages.majorityJoint(status.outgoing, status.voters);
+      return messages.majorityJoint(namedList(status.outgoing, name), namedList(status.voters, name));
     case "independent":
       return messages.independent(status.count);
     case "primaries": {
@@ -100,14 +105,15 @@ export function describeStatus({ lang }: Language, status: ClusterStatus): strin
   }
 }
 
-export function headlineDetails({ lang }: Language, head: Headline): string {
+export function headlineDetails({ lang }: Language, head: Headline, name: Namer = String): string {
   const messages = MESSAGES[lang];
   const parts = [messages.up(head.up, head.members)];
   if (head.status.is === "primaries") {
     if (head.status.replicas > 0) parts.push(messages.replicas(head.status.replicas));
   } else if (head.status.is !== "independent")
     parts.push(head.commit > 0 ? messages.committed(head.commit) : messages.nothingCommitted);
-  if (head.joint !== null) parts.unshift(messages.joint(head.joint.outgoing, head.joint.voters));
+  if (head.joint !== null)
+    parts.unshift(messages.joint(namedList(head.joint.outgoing, name), namedList(head.joint.voters, name)));
   if (head.learners > 0) parts.push(messages.learners(head.learners));
   if (head.groups.length > 0) parts.push(messages.split(head.groups.map((group) => group.length).join(" | ")));
   return parts.join(" · ");

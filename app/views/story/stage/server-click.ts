@@ -15,10 +15,9 @@ export const TargetChoice = createContext<((server: ProcessId) => ServerClick) |
 
 export function useServerClick(): (server: FaultTarget) => ServerClick {
   const [player, lang, choice] = [useReplayPlayback(), useLang(), use(TargetChoice)];
-  const nameOf = (id: ProcessId): ProcessId => nameIn(player.state.replay.account, id) as ProcessId;
   return (server) =>
     choice?.(server.id) ?? {
-      label: clickLabel({ ...server, id: nameOf(server.id) }, lang),
+      label: clickLabel(server, nameIn(player.state.replay.account, server.id), lang),
       run: () => void player.dispatch(clickOn(server).command),
     };
 }

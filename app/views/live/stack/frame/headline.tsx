@@ -55,7 +55,7 @@ export function PictureHeadline(props: HeadlineProps) {
   const remark = useStepText();
   const isPaused = useRunState((state) => !isMoving(state));
   const { hidesRaft } = layers.system;
-  const suggested = useSuggestion();
+  const suggested = useSuggestion(layers.view.topology);
   const suggestion = hidesRaft && suggested?.question.about === "refused-vote" ? undefined : suggested;
   useStopWhenOver();
   const { view, model } = layers;

@@ -1,5 +1,5 @@
 /** etcd's lanes. While something is followed, each lane and each index also names its revision. */
-import { type EntryView, type EtcdView, type ProcessId } from "../../../../../engine/index.ts";
+import { type EntryView, type EtcdView, namedChange } from "../../../../../engine/index.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { type CellContent, type EntryWords, type MemberContent } from "../../model/content.ts";
@@ -53,7 +53,7 @@ function cellWords(view: Mirror, cell: LoggedCell, naming: Naming): CellWords {
 function memberWords(cell: LoggedCell, { lang, nameOf }: Naming): EntryWords {
   const words = ownWords(cell, lang);
   if (cell.kind !== "config" && !cell.label.startsWith("publish")) return words;
-  return { ...words, name: words.name.replaceAll(/\bn\d\b/g, (id) => nameOf(id as ProcessId)) };
+  return { ...words, name: namedChange(words.name, nameOf) };
 }
 
 function outcomeOf({ action, counts, isTxn }: EntryView, label: string): CellContent["outcome"] {

@@ -46,7 +46,7 @@ export function memberContents(view: Mirror, chain: Chain | null, lang: Lang): M
     if (place?.is === "removed" && isQuiet) return absentContent(view, id, "removed", lang);
     if (member === undefined || place?.isStarted === false)
       return { ...absentContent(view, id, "unstarted", lang), isLearner };
-    const { look, role, label } = memberModel(member, cluster, STORY_MESSAGES[lang]);
+    const { look, role, label } = memberModel(member, cluster, STORY_MESSAGES[lang], view.topology);
     const isAlone = lacksQuorum(view, member);
     const candidacy = shownCandidacy(view, id);
     const tally = candidacy === null ? [] : tallyOf(candidacy);
