@@ -22,6 +22,7 @@ import { useSession } from "./session.ts";
 
 const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
 const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
+const DescribeEntry = lazyPanel(() => import("./describe-entry.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const BranchesDialog = lazyPanel(() => import("../../features/branches/dialog.tsx"));
 
@@ -63,6 +64,7 @@ export function Main({ plain, loading, tools, show }: Props) {
   };
   const more = (
     <>
+      {kind !== "raft" && <DescribeEntry />}
       <Button onClick={() => show("timeline")}>{timeline}</Button>
       {tools}
       {tools && isInviting && link}

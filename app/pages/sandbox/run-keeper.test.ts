@@ -53,7 +53,7 @@ const stored = () => JSON.stringify([localStorage, sessionStorage]);
 const lastLines = (): string[] => changedRuns().map(({ file }) => JSON.parse(file).commands.at(-1).command.input.text);
 
 /** @returns a function that saves the tab's run with these lines */
-function openTab(mask: Mask = replacePassword, restored?: SavedRun, opened: readonly string[] = []) {
+function openTab(mask: Mask = replacePassword, restored?: SavedRun, opened: readonly string[] = [], spec = SPEC) {
   const player = {
     runId: RUN,
     info: () => ({ view: {} }),
@@ -61,7 +61,7 @@ function openTab(mask: Mask = replacePassword, restored?: SavedRun, opened: read
     dismissProblem: () => patchRunState(RUN, { problems: [] }),
   };
   const keeper = new RunKeeper(player as unknown as LivePlayback, mask);
-  patchRunState(RUN, { spec: SPEC });
+  patchRunState(RUN, { spec });
   keeper.onOpened(recordingOf(opened), restored);
   return (...lines: string[]): void => {
     patchRunState(RUN, { recording: recordingOf(lines) });
@@ -122,4 +122,11 @@ it.each([
   isFull = false;
   save("get b");
   expect([asksBeforeLeaving.size, problems()]).toEqual([0, []]);
+});
+
+it("keeps a cluster that the user has described, even before any action", () => {
+  vi.stubGlobal("location", { hash: "" });
+  const topology = { names: ["a"], sites: [{ name: "east", members: 5, latencies: [] }] };
+  openTab(replacePassword, undefined, [], { ...SPEC, config: { ...DEFAULT_CONFIG, topology } })();
+  expect(changedRuns()).toHaveLength(1);
 });

@@ -68,11 +68,12 @@ export class RunKeeper {
   /** @param restored the saved run that this one continues */
   onOpened(recording: RunRecording, restored: SavedRun | undefined): void {
     const { story, spec } = readRunState(this.#player.runId);
-    const hasTypedLogs = spec.config.initialLogs !== undefined && story === undefined && location.hash === "";
+    const isTyped =
+      (spec.config.initialLogs ?? spec.config.topology) !== undefined && story === undefined && location.hash === "";
     this.#kept = {
       opened: signatureOf(recording),
       copy: restored?.copy,
-      isChanged: restored === undefined ? hasTypedLogs : restored.isChanged === true,
+      isChanged: restored === undefined ? isTyped : restored.isChanged === true,
       hasMasks: restored?.hasMasks === true,
     };
   }

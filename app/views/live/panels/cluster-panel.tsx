@@ -19,6 +19,7 @@ import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Check, Range, TextField } from "../../../shared/ui/field.tsx";
 import { Select } from "../../../shared/ui/select.tsx";
+import { ClusterSetting } from "../describe/setting.tsx";
 import { QUOTA_KB, quotaOf, quotaText } from "./etcd/quota.ts";
 import { MembersSection } from "./members-section.tsx";
 import { PANEL_MESSAGES } from "./messages.ts";
@@ -111,6 +112,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   const [chosen, setConfig] = useState<RunConfig>(spec.config);
   const [quota, setQuota] = useState(quotaText(spec.config.etcd?.quotaBytes));
   const isEtcd = chosen.system === "etcd" && chosen.lab === undefined;
+  const isDescribed = chosen.topology !== undefined;
   const config = isEtcd ? withQuota(chosen, quota) : chosen;
   const [seed, setSeed] = useState(String(spec.seed));
   const valid = /^\d{1,16}$/u.test(seed) && Number.isSafeInteger(Number(seed));
@@ -129,17 +131,20 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
   return (
     <form className={css["section"]} onSubmit={start}>
       <h3>{messages.clusterHeading}</h3>
+      {isEtcd || isDescribed ? <ClusterSetting /> : null}
       <div className={css["sliders"]}>
-        <Range
-          label={messages.clusterMembers}
-          value={config.members}
-          min={1}
-          max={MEMBERS_MAX}
-          step={1}
-          valueText={String(config.members)}
-          // Initial logs fit only the number of members that they were written for.
-          onChange={(members) => setConfig((before) => ({ ...without(before, "initialLogs"), members }))}
-        />
+        {isDescribed ? null : (
+          <Range
+            label={messages.clusterMembers}
+            value={config.members}
+            min={1}
+            max={MEMBERS_MAX}
+            step={1}
+            valueText={String(config.members)}
+            // Initial logs fit only the number of members that they were written for.
+            onChange={(members) => setConfig((before) => ({ ...without(before, "initialLogs"), members }))}
+          />
+        )}
         <Range
           label={messages.clusterClients}
           value={config.clients}
@@ -150,19 +155,21 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           onChange={(clients) => set({ clients })}
         />
       </div>
-      <Select
-        label={messages.clusterTiming}
-        value={config.timers ? "own" : config.timing}
-        options={[...(config.timers ? (["own"] as const) : []), ...PROFILES].map((profile) => ({
-          value: profile,
-          text: text(`cluster.timing.${profile}`),
-        }))}
-        what={describeTiming(language, timingOf(config))}
-        onChange={(value) => {
-          const timing = PROFILES.find((profile) => profile === value);
-          if (timing) setConfig((before) => ({ ...without(before, "timers"), timing }));
-        }}
-      />
+      {isDescribed ? null : (
+        <Select
+          label={messages.clusterTiming}
+          value={config.timers ? "own" : config.timing}
+          options={[...(config.timers ? (["own"] as const) : []), ...PROFILES].map((profile) => ({
+            value: profile,
+            text: text(`cluster.timing.${profile}`),
+          }))}
+          what={describeTiming(language, timingOf(config))}
+          onChange={(value) => {
+            const timing = PROFILES.find((profile) => profile === value);
+            if (timing) setConfig((before) => ({ ...without(before, "timers"), timing }));
+          }}
+        />
+      )}
       {config.lab === undefined ? (
         <TimerRuleField
           value={config.timerRule}
@@ -179,7 +186,7 @@ function RunForm({ spec }: { readonly spec: RunSpec }) {
           onQuota={setQuota}
         />
       ) : null}
-      {isEtcd && config.etcd?.outside === undefined ? (
+      {isEtcd && !isDescribed && config.etcd?.outside === undefined ? (
         <Check
           label={messages.clusterServices}
           checked={config.etcd?.services === true}

@@ -34,6 +34,7 @@ import { usePlayer, useRunState } from "../../../../playback/live/use.ts";
 import { Button } from "../../../../shared/ui/button.tsx";
 import { Check, Range } from "../../../../shared/ui/field.tsx";
 import { Select } from "../../../../shared/ui/select.tsx";
+import { ClusterSetting } from "../../describe/setting.tsx";
 import { FaultForm } from "./fault-form.tsx";
 import { DurationField, Field, formatField, inSeconds, OptionFields, optionName, optionValue } from "./fields.tsx";
 import { LAB_MESSAGES } from "./messages.ts";
@@ -112,15 +113,18 @@ function Servers({ lab, onChange }: LabFieldsProps) {
   const setUp = (part: LabConfig["setup"]): void => onChange({ ...lab, setup: { ...lab.setup, ...part } });
   return (
     <>
-      <Range
-        label={messages.servers}
-        value={lab.servers}
-        min={1}
-        max={LAB_SERVERS_MAX}
-        step={1}
-        valueText={String(lab.servers)}
-        onChange={(servers) => onChange(withServers(lab, servers))}
-      />
+      {lab.setup?.topology === undefined && (
+        <Range
+          label={messages.servers}
+          value={lab.servers}
+          min={1}
+          max={LAB_SERVERS_MAX}
+          step={1}
+          valueText={String(lab.servers)}
+          onChange={(servers) => onChange(withServers(lab, servers))}
+        />
+      )}
+      <ClusterSetting />
       <Select
         label={messages.release}
         value={releaseOf(lab)}
