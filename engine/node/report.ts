@@ -6,7 +6,7 @@ import type { HeadlessRun } from "../gateway/headless-run.ts";
 import type { FaultNotice, RunNotice } from "../gateway/notices.ts";
 import { RecordLimit } from "../gateway/record-limit.ts";
 import { prepareRun } from "../mask/prepare.ts";
-import { maskProblemText } from "../mask/result.ts";
+import { maskProblemText } from "../mask/problem-text.ts";
 import { invariantsOf } from "../run/invariants.ts";
 import { bodyOf, LINK_LIMITS, runFileOf, type RunToShare } from "../run/run-file.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";

@@ -17,6 +17,7 @@ import { STORE_EVALUATORS, type StoreFact } from "./facts/store.ts";
 import type { Replay } from "./replay.ts";
 
 export * from "./facts/instants.ts";
+export * from "./facts/card-facts.ts";
 export * from "./facts/program-state.ts";
 export * from "./facts/programs.ts";
 export * from "./facts/safety.ts";

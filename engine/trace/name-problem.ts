@@ -2,6 +2,8 @@
 
 /** The length of a DNS label, in UTF-16 code units. */
 export const NAME_LENGTH_MAX = 63;
+/** A site's name is never shortened in a sentence, and a headline may have two of them. */
+export const SITE_NAME_MAX = 32;
 
 /** Control characters, line breaks, halves of a surrogate pair, and marks that reverse the text around them. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/u;

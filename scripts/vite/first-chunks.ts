@@ -16,7 +16,7 @@ const GROUPED = new Set(["raft", "etcd-stack"]);
  * Only the modules of those helpers count as its needs. If one is missing here, the page loads a story's chunk too.
  */
 const STORY_ENTRIES = /\/engine\/(?:api\/replay|story\/catalog)\.ts$/;
-const REPLAY_HELPERS = /\/engine\/story\/facts\/program-state\.ts$/;
+const REPLAY_HELPERS = /\/engine\/story\/facts\/card-facts\.ts$/;
 
 /** The modules that are statically imported by …. */
 interface Needs {

@@ -62,6 +62,7 @@ export function Main({ plain, loading, tools, show }: Props) {
       </p>
     ),
   };
+  const topology = useRunState(({ view }) => view.topology);
   const more = (
     <>
       {kind !== "raft" && <DescribeEntry />}
@@ -95,7 +96,7 @@ export function Main({ plain, loading, tools, show }: Props) {
         {viewIn}
       </LiveFrame>
       <div className={css["emergency"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
-      {compared === undefined ? null : <BranchesDialog compared={compared} />}
+      {compared === undefined ? null : <BranchesDialog compared={compared} topology={topology} />}
     </main>
   );
 }

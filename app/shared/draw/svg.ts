@@ -57,16 +57,5 @@ export function cross(x: number, y: number, r: number, color: string): string {
   return path(`M${x - r} ${y - r}L${x + r} ${y + r}M${x + r} ${y - r}L${x - r} ${y + r}`, stroke(color, 2));
 }
 
-/** Cell `i` of a grid that fills the box. */
-export function cellOf(box: Rect, i: number, columns: number, rows: number, gap: number): Rect {
-  const [across, down] = [(box.width + gap) / columns, (box.height + gap) / rows];
-  return {
-    x: box.x + (i % columns) * across,
-    y: box.y + Math.floor(i / columns) * down,
-    width: across - gap,
-    height: down - gap,
-  };
-}
-
 /** The Content-Security-Policy allows `data:` images, but not `blob:`. */
 export const dataUrlOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;

@@ -31,6 +31,7 @@ it.each<[object, RegExp]>([
   [{ sites: [EAST, WEST, WEST, WEST] }, /^topology\.sites: .*3/],
   [{ sites: [EAST] }, /^topology: The sites have 2 members, but the cluster has 3/],
   [{ sites: [EAST, { ...WEST, name: "" }] }, /^topology\.sites\.1\.name: /],
+  [{ sites: [EAST, { ...WEST, name: "x".repeat(33) }] }, /^topology\.sites\.1\.name: .*32/],
   [{ sites: [EAST, { ...WEST, name: "East" }] }, /^topology\.sites: A site's name/],
   [{ sites: [EAST, { ...WEST, members: 0 }] }, /^topology\.sites\.1\.members: /],
   [{ sites: [EAST, { ...WEST, latencies: [] }] }, /^topology\.sites: .*one latency for each/],

@@ -1,7 +1,7 @@
 /** The schema of a cluster's names and sites. */
 import * as v from "valibot";
 import { integer, LATENCY_MAX, MEMBERS_MAX, processIds } from "../../../engine/index.ts";
-import { nameProblem, SITES_MAX } from "../../../engine/api/topology.ts";
+import { NAME_LENGTH_MAX, nameProblem, SITE_NAME_MAX, SITES_MAX } from "../../../engine/api/topology.ts";
 
 /** @param ids what each name belongs to, in order. Another one's id is no valid name */
 function validNames(names: readonly string[], ids: readonly string[]): boolean {
@@ -10,7 +10,7 @@ function validNames(names: readonly string[], ids: readonly string[]): boolean {
 }
 
 const SiteSchema = v.strictObject({
-  name: v.pipe(v.string(), v.nonEmpty()),
+  name: v.pipe(v.string(), v.nonEmpty(), v.maxLength(SITE_NAME_MAX)),
   members: integer(1, MEMBERS_MAX),
   latencies: v.pipe(v.array(integer(1, LATENCY_MAX)), v.maxLength(SITES_MAX - 1)),
 });
@@ -18,13 +18,16 @@ const SiteSchema = v.strictObject({
 const MEMBERS = processIds("n", MEMBERS_MAX);
 /** Keys that no site can be called, because they cannot be printed. */
 const SITE_KEYS = Array.from({ length: SITES_MAX }, (_, i) => `\0${i}`);
-const NAME_RULE = "printable, at most 63 characters long, without spaces at its ends, and unlike the others";
+const NAME_RULE = "printable, without spaces at its ends, and unlike the others";
 
 export const TopologySchema = v.strictObject({
   names: v.pipe(
     v.array(v.string()),
     v.maxLength(MEMBERS_MAX),
-    v.check((names) => validNames(names, MEMBERS), `A member's name must be ${NAME_RULE} and their ids`),
+    v.check(
+      (names) => validNames(names, MEMBERS),
+      `A member's name must be at most ${NAME_LENGTH_MAX} characters long, ${NAME_RULE} and their ids`,
+    ),
   ),
   sites: v.pipe(
     v.array(SiteSchema),

@@ -181,10 +181,7 @@ it("names the lost site as the cause of an election, on the timeline and in a br
   const run = await ScriptedRun.of(`${ETCD}; at 5; transfer n1; at 6; lose-site Frankfurt; at 10`);
   const { view, spec } = run;
   expect(whyTexts(run, "en")).toEqual(
-    expect.arrayContaining([
-      "Frankfurt is lost.",
-      expect.stringContaining("Frankfurt site lost (6.0\u00a0s)"),
-    ]),
+    expect.arrayContaining(["Frankfurt is lost.", expect.stringContaining("Frankfurt site lost (6.0\u00a0s)")]),
   );
   const bands = liveLanes(view, view.at, languageOf("en")).flatMap((lane) => lane.bands);
   expect(bands.map(({ label }) => label)).toContain("Frankfurt site lost");

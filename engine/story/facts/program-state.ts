@@ -1,5 +1,5 @@
 /** The state of a lab's programs at an instant. The first page draws it without loading the facts' evaluators. */
-import { type Micros, SECOND } from "../../base/units.ts";
+import type { Micros } from "../../base/units.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import { cutsAt, leaderAt, spansAt } from "../../trace/account.ts";
 import type { ProcessLiveness } from "../../trace/liveness.ts";
@@ -26,11 +26,6 @@ export function holdersAt({ account }: Pick<Replay, "account">, at: Micros): Pro
   return account.holds.flatMap((hold) => (covers(hold, at) && hold.client) || []);
 }
 
-/** Rounded. The stage and the claims both use this function, so that they agree on the number. */
-export function secondsLeft(lease: ProgramSample["lease"], at: Micros): number {
-  return Math.round(((lease?.endsAt ?? at) - at) / SECOND);
-}
-
 /** The clients that have believed that they hold the lock, in the order in which they first did. */
 export function servedBy({ account }: Pick<Replay, "account">, at: Micros): ProcessId[] {
   return [
@@ -43,16 +38,6 @@ export function servedBy({ account }: Pick<Replay, "account">, at: Micros): Proc
 export function variablesAt(replay: Replay, who: ProcessId, at: Micros): Readonly<Record<string, string>> {
   const program = programReplayOf(replay, who);
   return program === undefined ? {} : valueAt(program.variables, at);
-}
-
-/** The value that an observer sees, and the clients named in that value. */
-export function observedBy(
-  { account }: Pick<Replay, "account">,
-  who: ProcessId,
-  at: Micros,
-): { text: string; whom: ProcessId[] } {
-  const text = spansAt(account, at, "value").find(({ process }) => process === who)?.text ?? "";
-  return { text, whom: account.clients.map(({ id }) => id).filter((id) => text.split(/\W/).includes(id)) };
 }
 
 export function rowAt({ lab }: Replay, at: Micros): RowSample | null {

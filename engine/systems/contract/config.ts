@@ -5,7 +5,7 @@ import type { TimerRule } from "../../raft/timer-rule.ts";
 import type { DiskQuality, LinkQuality, ProcessId } from "../../bus/command.ts";
 import type { Timing } from "../../trace/timing.ts";
 import type { OptionSpecs, OptionValues } from "./options.ts";
-import { type FreeTimers, timingOfTimers } from "./timers.ts";
+import type { FreeTimers } from "./timers.ts";
 import type { Topology } from "./topology.ts";
 
 export type { Timing };
@@ -45,6 +45,12 @@ export interface ClusterConfig {
   readonly snapshotEntries?: number;
   /** For the replicated register: the term of each entry on each member's disk at the start. See `initial-logs.ts`. */
   readonly initialLogs?: readonly (readonly number[])[];
+}
+
+/** etcd ticks once a heartbeat interval. */
+function timingOfTimers({ heartbeatMs, electionMs }: FreeTimers): Timing {
+  const electionTicks = Math.floor(electionMs / heartbeatMs);
+  return { tick: heartbeatMs * MS, electionTicks, electionSpreadTicks: electionTicks, heartbeatTicks: 1 };
 }
 
 export function timingOf(config: Pick<ClusterConfig, "timing" | "customTiming" | "timers">): Timing {

@@ -1,6 +1,4 @@
 /** A cluster's own timers, as etcd's `--heartbeat-interval` and `--election-timeout` set them. */
-import { MS } from "../../base/units.ts";
-import type { Timing } from "../../trace/timing.ts";
 
 export interface FreeTimers {
   readonly heartbeatMs: number;
@@ -33,10 +31,4 @@ export function timersProblem(timers: FreeTimers, names?: Readonly<Record<keyof 
   if (bad === undefined) return null;
   const reason = bad.field === "electionMs" ? ` (${HEARTBEATS_MIN} heartbeat intervals)` : "";
   return `${names?.[bad.field] ?? bad.field} is ${bad.given}, and must be a whole number of milliseconds from ${bad.min}${reason} to ${bad.max}`;
-}
-
-/** etcd ticks once a heartbeat interval. */
-export function timingOfTimers({ heartbeatMs, electionMs }: FreeTimers): Timing {
-  const electionTicks = Math.floor(electionMs / heartbeatMs);
-  return { tick: heartbeatMs * MS, electionTicks, electionSpreadTicks: electionTicks, heartbeatTicks: 1 };
 }

@@ -83,6 +83,14 @@ export const SYNTAXES = {
       "… at␣1s,␣heal¶… when␣a␣calls␣Txn,␣heal¶… when␣n1␣runs␣…,␣heal at␣1s,␣crash␣…n2 at␣…,␣heal cut␣…n1␣from␣n2",
     ),
   },
+  "member lists": {
+    parser: "memberList",
+    pieces: [
+      ...COMMON,
+      ...words('| │ ; started unstarted true false {"members":[ {"name":"a§"}, ]} §,started,a§,b,c,false¶'),
+    ],
+    frames: frames('… a,␣started,…,false {"members":[…]} |␣started␣|…'),
+  },
   SQL: {
     parser: "sql",
     pieces: [

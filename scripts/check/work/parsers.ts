@@ -2,6 +2,7 @@
 import { readChallengeFile } from "../../../app/shared/challenge/file.ts";
 import { decodeLink } from "../../../app/shared/link/link.ts";
 import { decodeFile } from "../../../app/shared/link/run-file.ts";
+import { readMemberList } from "../../../app/views/live/describe/member-list.ts";
 import { rngFor } from "../../../engine/base/rng.ts";
 import { readFaults } from "../../../engine/gateway/faults/file.ts";
 import { FaultProblem } from "../../../engine/gateway/faults/problem.ts";
@@ -70,6 +71,7 @@ const PARSERS = {
   sql: (text: string): void => refusing(SqlError, () => parse(text)),
   lua: (text: string): void =>
     refusing(LuaSyntaxError, () => compile(text, "script", new Machine("script", new LuaTable(), new LuaTable()))),
+  memberList: (text: string): unknown => readMemberList(text),
   link: (text: string): unknown => decodeLink(text),
   passwords(text: string): void {
     const log = [{ n: 0, at: 0, command: { type: "console", client: CLIENT, input: { do: "paste", text } } }] as const;

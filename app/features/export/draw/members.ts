@@ -1,6 +1,7 @@
 /** Draws opened etcd members, for exported images. A narrow image opens only the member where the action is. */
 import { clusterAt, type ServerSnapshot } from "../../../../engine/api/replay.ts";
-import { cellOf, path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { cellOf } from "../../../shared/draw/grid.ts";
+import { path, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { memberModel } from "../../../views/stage/cluster/model.ts";
 import { INSIDE_MESSAGES } from "../../../views/stage/member/messages.ts";
 import { insideModel, isSettled, type PartModel } from "../../../views/stage/member/model.ts";

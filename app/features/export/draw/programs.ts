@@ -9,7 +9,8 @@ import {
   rowAt,
   wakeUpsAt,
 } from "../../../../engine/api/replay.ts";
-import { cellOf, type Rect, rect, type Shapes } from "../../../shared/draw/svg.ts";
+import { cellOf } from "../../../shared/draw/grid.ts";
+import { type Rect, rect, type Shapes } from "../../../shared/draw/svg.ts";
 import { isClaimTrue } from "../../../views/stage/lock/card-text.ts";
 import { CARD_LETTERS, shortLabel } from "../../../views/story/stage/short-label.ts";
 import { cardText, holderNames } from "../../../views/story/stage/card-text.ts";

@@ -1,7 +1,8 @@
 /** Draws a lock run's servers in a row, for exported images. */
 import { clientName, givenName, isDown } from "../../../../engine/index.ts";
 import { clusterAt, hostsAt, labelWordings } from "../../../../engine/api/replay.ts";
-import { cellOf, type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import { cellOf } from "../../../shared/draw/grid.ts";
+import { type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import { closeUpMember } from "../../../views/story/stage/server-state.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { drawCrown, drawTerm, memberColors } from "./member-look.ts";

@@ -5,6 +5,7 @@ import {
   electionMsMaxInLab,
   type NameProblem,
   nameProblem,
+  SITE_NAME_MAX,
   timerOutOfRange,
 } from "../../../../engine/api/topology.ts";
 import { type Draft, idsOf, pairsIn, sitesIn, sizeOf } from "./draft.ts";
@@ -13,7 +14,7 @@ export type Field = `${"member" | "site" | "between"}-${number}` | "within" | "h
 
 export type FieldProblem =
   | NameProblem
-  | { readonly is: "no-name" | "no-members" | "latency" | "below-within" }
+  | { readonly is: "no-name" | "long-site" | "no-members" | "latency" | "below-within" }
   | { readonly is: "heartbeat" | "election"; readonly min: number; readonly max: number }
   | { readonly is: "warm-up"; readonly max: number };
 
@@ -52,6 +53,7 @@ function siteProblems(draft: Draft): Found[] {
   const names = Object.fromEntries(sites.entries());
   return sites.map((name, i) => {
     if (name === "") return [`site-${i}`, { is: "no-name" }];
+    if (name.length > SITE_NAME_MAX) return [`site-${i}`, { is: "long-site" }];
     const empty = sizeOf(draft, i) === 0 ? ({ is: "no-members" } as const) : null;
     return [`site-${i}`, nameProblem(String(i), name, names, []) ?? empty];
   });

@@ -1,5 +1,5 @@
 import { LATENCY_MAX, MEMBERS_MAX, MS } from "../../../../engine/index.ts";
-import { NAME_LENGTH_MAX } from "../../../../engine/api/topology.ts";
+import { NAME_LENGTH_MAX, SITE_NAME_MAX } from "../../../../engine/api/topology.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { FieldProblem } from "./check.ts";
 import { LIST_LENGTH_MAX, type ListProblem } from "./member-list.ts";
@@ -67,6 +67,7 @@ export const DESCRIBE_MESSAGES = defineMessages({
       unprintable: () => "Remove the control characters.",
       repeated: () => "This name is used twice.",
       "short-name": ({ other }) => `${other} is reserved as the id of another member.`,
+      "long-site": () => `Use at most ${SITE_NAME_MAX} characters.`,
       "no-name": () => "Give this site a name.",
       "no-members": () => "This site has no member. Move one here, or choose fewer sites.",
       latency: () => `Enter a number from 0.001 to ${figure(LATENCY_MAX / MS)}.`,
@@ -129,6 +130,7 @@ export const DESCRIBE_MESSAGES = defineMessages({
       unprintable: () => "请删除控制字符。",
       repeated: () => "这个名称重复了。",
       "short-name": ({ other }) => `${other} 已保留为另一个成员的编号。`,
+      "long-site": () => `最多 ${SITE_NAME_MAX} 个字符。`,
       "no-name": () => "请给这个站点起个名称。",
       "no-members": () => "这个站点没有成员。请移入一个成员，或减少站点。",
       latency: () => `请输入 0.001 到 ${figure(LATENCY_MAX / MS)} 之间的数。`,

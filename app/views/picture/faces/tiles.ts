@@ -1,5 +1,5 @@
 /** The clients that have no card of their own share the last place, with a tile each. */
-import { cellOf } from "../../../shared/draw/svg.ts";
+import { cellOf } from "../../../shared/draw/grid.ts";
 import type { TileModel } from "../../stage/lock/model.ts";
 import type { CardContent } from "../scene/card-content.ts";
 import type { Box } from "../marks/geometry.ts";
