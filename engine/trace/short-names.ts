@@ -10,13 +10,13 @@ const SEPARATOR = /[-._:/\s]/;
 const wordsIn = (name: string): string[] => name.split(/(?<![-._:/\s])(?=[-._:/\s]+[^-._:/\s])/);
 const bare = (words: readonly string[]): string => words.join("").replace(/^[-._:/\s]+/, "");
 const lengthOf = (text: string): number => Array.from(text).length;
-const areDistinct = (texts: readonly string[]): boolean => new Set(texts).size === texts.length;
+const allDiffer = (texts: readonly string[]): boolean => new Set(texts).size === texts.length;
 
 /** The words of each name, without the domain that the hosts need not be told apart by. An address has no domain. */
 function stemsOf(names: readonly string[]): string[][] {
   const labels = names.map((name) => (/^[^.]+(?:\.[^.]+)*\.[^.\d][^.]*$/.test(name) ? name.split(".") : [name]));
   const upTo = (count: number): string[] => labels.map((own) => own.slice(0, count).join("."));
-  const needed = labels.flat().findIndex((_, i) => areDistinct(upTo(i + 1))) + 1;
+  const needed = labels.flat().findIndex((_, i) => allDiffer(upTo(i + 1))) + 1;
   return (needed === 0 ? names : upTo(needed)).map(wordsIn);
 }
 
@@ -55,7 +55,7 @@ function monogramsOf(names: readonly string[], ids: readonly ProcessId[]): strin
     return [last, digits, own.slice(0, LENGTHS.disc).join(""), `${own[0] ?? ""}${digits}`];
   });
   const fit = (texts: readonly string[]): boolean =>
-    areDistinct(texts) && texts.every((text) => text !== "" && lengthOf(text) <= LENGTHS.disc && !SEPARATOR.test(text));
+    allDiffer(texts) && texts.every((text) => text !== "" && lengthOf(text) <= LENGTHS.disc && !SEPARATOR.test(text));
   const kinds = (parts[0] ?? []).map((_, kind) => parts.map((own) => own[kind] ?? ""));
   return kinds.find(fit) ?? ids.map((id) => id.slice(1));
 }
@@ -79,7 +79,7 @@ export function memberNames(given: readonly (readonly [ProcessId, string])[]): R
     given.map(([id, full], i): [ProcessId, MemberName] => {
       const own = wordings[i] ?? [];
       const within = (length: number): string =>
-        own.find((text) => lengthOf(text) <= length) ?? (areDistinct(cut) ? cut[i] : own.at(-1)) ?? full;
+        own.find((text) => lengthOf(text) <= length) ?? (allDiffer(cut) ? cut[i] : own.at(-1)) ?? full;
       const forms = { full, title: within(LENGTHS.title), short: within(LENGTHS.short), disc: monograms[i] ?? id };
       return [id, { ...forms, wordings: own }];
     }),
