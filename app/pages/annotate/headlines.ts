@@ -60,26 +60,31 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
   const changes = [...instantsOf(replay), ...replay.account.events.map(({ at }) => at)];
   const fine = new Set(changes.filter((at) => span.from < at && at <= span.to).map(onClock));
   const times = new Set([start, ...events.keys(), ...(fine.size > SAMPLES_MAX ? [] : fine), end]);
-  let before: string | undefined;
+  let before = { title: "", wording: "" };
   return [...times]
     .toSorted((a, b) => a - b)
     .flatMap((at) => {
       const view = viewAt(replay, inMicros(at));
       const headline = headlineOf(view, language);
-      // The digits and dots of a host name would be taken for a count and for the end of a sentence.
-      const { title } = replay.account.topology ? headlineOf(withoutNames(view), language) : headline;
       const event = events.get(at);
-      // A headline that only counts, such as the votes that are missing, is suggested once.
-      const counted = title.replaceAll(/\b\d+\b/g, "");
-      // A lock's state is the same news with and without its queue, which a member's fault moves into the title.
-      const wording = headline.topic === "lock" ? counted.replace(/[.。].*/, "") : counted;
-      const isNews = wording !== before;
-      before = wording;
+      const wording = headline.title === before.title ? before.wording : newsIn(headline, view, language);
+      const isNews = wording !== before.wording;
+      before = { title: headline.title, wording };
       const suggestion = isNews ? suggestionOf(at, headline, event, language) : null;
       // The headline leaves out the crash of a follower, and a write to Raft. It does follow a lock's routine.
       const isLeftOut = event !== undefined && (event.rank !== "routine" || replay.lab === undefined);
       return suggestion ?? (isLeftOut ? event : []);
     });
+}
+
+/** The part of a headline that has to change for a new suggestion. */
+function newsIn(headline: Headline, view: Mirror, language: Language): string {
+  // The digits and dots of a host name would be taken for a count and for the end of a sentence.
+  const { title } = view.topology?.names ? headlineOf(withoutNames(view), language) : headline;
+  // A headline that only counts, such as the votes that are missing, is suggested once.
+  const counted = title.replaceAll(/\b\d+\b/g, "");
+  // A lock's state is the same news with and without its queue, which a member's fault moves into the title.
+  return headline.topic === "lock" ? counted.replace(/[.。].*/, "") : counted;
 }
 
 const withoutNames = (view: Mirror): Mirror => ({ ...view, topology: { ...view.topology, names: {} } });

@@ -211,6 +211,11 @@ describe("what is missing", () => {
     expect([connectedMembers(view, "c3" as ProcessId), lostMember(view, "c3" as ProcessId)]).toEqual([[], "n3"]);
   });
 
+  it("a client that has just restarted has lost no member", async () => {
+    const { view } = await ScriptedRun.of("run; at 2; crash C; at 3; restart C");
+    expect(lostMember(view, "c3" as ProcessId)).toBeUndefined();
+  });
+
   it("every watch has a wire to its member, and a terminal's ends with its command", async () => {
     const scripted = await ScriptedRun.of("run etcd; at 5; type get a; at 6");
     expect([connectedMembers(scripted.view, "c1" as ProcessId), lostMember(scripted.view, "c1" as ProcessId)]).toEqual([
