@@ -34,6 +34,7 @@ const SETUP_FIELDS = Object.keys({
   sequenceFrom: true,
   timers: true,
   writer: true,
+  hasSpare: true,
   topology: true,
   latency: true,
   preVote: true,

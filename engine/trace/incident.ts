@@ -80,9 +80,13 @@ export function explainsStall(account: Account, cause: ElectionCause, { from, to
 
 /** The latest incident, as it stands at that time. Null if there has been none. */
 export function incidentAt(account: Account, at: Micros): Incident | null {
+  const span = lastSeries([...faultIntervals(account), ...account.cost.stalls], at);
+  return span && incidentIn(account, span, at);
+}
+
+/** What a span of time has cost, as it stands at that time. */
+export function incidentIn(account: Account, span: Interval, at: Micros): Incident {
   const { cost } = account;
-  const span = lastSeries([...faultIntervals(account), ...cost.stalls], at);
-  if (span === null) return null;
   const isWithin = (time: Micros): boolean => span.from <= time && time <= Math.min(at, span.to ?? at);
   const stalls = cost.stalls.filter(({ from }) => isWithin(from));
   const ended = cost.writes.filter(
@@ -119,9 +123,9 @@ function lastSeries(intervals: readonly Interval[], at: Micros): Interval | null
 }
 
 /** @param endsAt the end of the incident so far */
-function lockOutcome(
+export function lockOutcome(
   { subject, holds, spans, isHolderUnknown }: Account,
-  stalls: readonly Stall[],
+  stalls: readonly Interval[],
   endsAt: Micros,
   at: Micros,
 ): LockOutcome | null {

@@ -1,6 +1,7 @@
 /**
  * The worker API for links and stories. The first page's bundle omits it, since the first election does not need it.
  */
+import { costOfStaged, stageIncident } from "../incidents/stage.ts";
 import { hasSecrets, prepareRun } from "../mask/prepare.ts";
 import { markMessages } from "../run/marks.ts";
 import { divergesOnThisRuntime } from "../run/other-runtime.ts";
@@ -21,6 +22,8 @@ export function createExtendedApi(registry: SystemRegistry): ExtendedApi {
     rerunCommands: async (request) => rerunCommands(registry, request),
     recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),
     compare: async (runs, origin, until) => compareBranches(registry, runs, origin, until),
+    stageIncident: async (id, spec) => stageIncident(registry, id, spec),
+    costOfStaged: async (spec, run) => costOfStaged(registry, spec, run),
     async recordReplay(plot, userActions, onProgress) {
       // Firefox holds back the messages of a transferred port until the worker has yielded to its event loop.
       await onProgress?.(0);

@@ -1,5 +1,5 @@
 /** A sandbox's view in the live frame, with what only the page adds to that. */
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { picturedIn } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
@@ -17,12 +17,15 @@ import { PictureView } from "../../views/live/stack/frame/view.tsx";
 import { useRuler } from "../../views/picture/paint/use-ruler.ts";
 import css from "./frame.module.css";
 import EtcdStack from "../../views/live/stack/etcd/live-etcd.tsx";
+import { IncidentsButton } from "./incidents-button.tsx";
 import { usePanelState } from "./panel-state.ts";
 import { useSession } from "./session.ts";
 
 const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
 const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
 const DescribeEntry = lazyPanel(() => import("./describe-entry.tsx"));
+const IncidentsDialog = lazyPanel(() => import("../../views/live/incidents/dialog.tsx"));
+const IncidentPanel = lazyPanel(() => import("../../views/live/incidents/panel.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const BranchesDialog = lazyPanel(() => import("../../features/branches/dialog.tsx"));
 
@@ -44,7 +47,8 @@ export function Main({ plain, loading, tools, show }: Props) {
   const isDebugging = usePanelState((state) => state.isDebugging) && !hasPicture && plain?.isWide !== true;
   const lang = useLang();
   const { systems, tour, ...messages } = useMessages(CONTROL_MESSAGES);
-  const introduction = messages.introduction(systems[useView(picturedIn) ?? "etcd"]);
+  const pictured = useView(picturedIn);
+  const introduction = messages.introduction(systems[pictured ?? "etcd"]);
   const { timeline } = useMessages(LIVE_MESSAGES);
   const isStarting = useRunState((state) => awaitsEngine(state) || state.status === "opening");
   const needsRecovery = useView(mayNeedRecovery) && !isStarting;
@@ -63,6 +67,11 @@ export function Main({ plain, loading, tools, show }: Props) {
     ),
   };
   const topology = useRunState(({ view }) => view.topology);
+  const incident = useRunState((state) => state.incident);
+  const [isChoosing, setChoosing] = useState(false);
+  const incidents = useMemo(() => <IncidentsButton onOpen={() => setChoosing(true)} />, []);
+  // Real clients and a user's own program cannot be moved to another cluster.
+  const isStageable = useRunState(({ spec: { config } }) => !config.etcd?.outside && !config.lab?.source);
   const more = (
     <>
       {kind !== "raft" && <DescribeEntry />}
@@ -91,11 +100,16 @@ export function Main({ plain, loading, tools, show }: Props) {
         aside={isInviting ? aside : null}
         branches={BRANCHES}
         canAct={loading === undefined}
+        incidents={isStageable && (kind === "etcd" || pictured === "etcd") && incidents}
         more={loading === undefined && more}
       >
         {viewIn}
       </LiveFrame>
-      <div className={css["emergency"]}>{needsRecovery ? <Problems onTab={show} /> : null}</div>
+      <div className={css["emergency"]}>
+        {incident && <IncidentPanel incident={incident} />}
+        {needsRecovery ? <Problems onTab={show} /> : null}
+      </div>
+      {isChoosing && <IncidentsDialog onClose={() => setChoosing(false)} />}
       {compared === undefined ? null : <BranchesDialog compared={compared} topology={topology} />}
     </main>
   );

@@ -6,6 +6,7 @@ import {
   type Branch,
   BRANCH_NAME_MAX,
   integer,
+  LINK_LIMITS,
   type Marked,
   MEMBERS_MAX,
   type ProcessId,
@@ -13,6 +14,7 @@ import {
   type RunConfig,
   type RunLimits,
 } from "../../../engine/index.ts";
+import { INCIDENT_IDS, STAGED_RUN_MAX, type StagedIncident } from "../../../engine/api/staged-incidents.ts";
 import type { Speed } from "../speed.ts";
 import { AnnotationSchema, AT_MAX_US, OWN_AT_MAX_US } from "./annotation-schema.ts";
 import { FIRST_RECIPE } from "./fragment.ts";
@@ -34,6 +36,7 @@ export interface SharedView {
   readonly focus?: StackFocus | undefined;
   readonly labels?: Labels | undefined;
   readonly story?: string | undefined;
+  readonly incident?: StagedIncident | undefined;
   /** The index of the branch that was being compared. */
   readonly compared?: number | undefined;
 }
@@ -56,7 +59,30 @@ export interface LinkBody {
   readonly futures?: readonly (Branch & { readonly after: number })[];
 }
 
+/** A script sends two commands for each member at most. */
+const STAGED_COMMANDS_MAX = 2 * MEMBERS_MAX;
+const StagedTime = integer(0, STAGED_RUN_MAX);
+const StagedEvent = integer(0, LINK_LIMITS.events);
+const StagedRunSchema = v.strictObject({
+  config: ConfigSchema,
+  commands: v.pipe(
+    v.array(v.strictObject({ n: StagedEvent, at: StagedTime, command: CommandSchema })),
+    v.maxLength(STAGED_COMMANDS_MAX),
+  ),
+  until: StagedTime,
+  n: StagedEvent,
+});
+
+const IncidentSchema = v.strictObject({
+  id: v.picklist(INCIDENT_IDS),
+  base: ConfigSchema,
+  isOwn: v.boolean(),
+  runs: v.strictTuple([StagedRunSchema, StagedRunSchema]),
+  isCured: v.exactOptional(v.literal(true)),
+});
+
 const ViewSchema = v.strictObject({
+  incident: v.optional(IncidentSchema),
   speed: v.optional(SpeedSchema),
   selected: v.optional(Id),
   tab: v.optional(v.pipe(v.string(), v.regex(/^[a-z-]{1,20}$/))),

@@ -37,6 +37,8 @@ declare module "../contract/config.ts" {
     readonly checkpoints?: boolean;
     /** Whether the steady writer runs beside the lock's clients. */
     readonly writer?: boolean;
+    /** Whether there is one more machine, which can be started as a new member. */
+    readonly hasSpare?: boolean;
     /** The older name of `release`. */
     readonly compat?: Compat;
   }

@@ -3,7 +3,7 @@ import { PHONE_BELOW } from "../../../picture/scene/layout.ts";
 import type { BarFault } from "../choices.ts";
 import type { GuideStage } from "./guide.ts";
 
-export type Tool = BarFault | "stepBack" | "stepThrough" | "code" | "write" | "read";
+export type Tool = BarFault | "stepBack" | "stepThrough" | "code" | "write" | "read" | "incidents";
 
 export interface ToolNeeds {
   readonly width: number;
@@ -17,6 +17,7 @@ export interface ToolNeeds {
   readonly isPlain?: boolean;
   /** Its servers are independent, so none of them leads. */
   readonly isLeaderless?: boolean;
+  readonly hasIncidents?: boolean;
   readonly isEmbed: boolean;
   /** The playback controls stand in a row of their own. */
   readonly hasOwnRow?: boolean;
@@ -34,6 +35,13 @@ type PlacedTools = Record<"row" | "menu", Tool[]>;
 
 /** The row does not depend on the moment, so no fault moves a button. */
 export function placeTools(needs: ToolNeeds): PlacedTools {
+  const { row, menu } = placeOwnTools(needs);
+  if (!needs.hasIncidents) return { row, menu };
+  const hasRoom = needs.hasTerminals && (needs.hasOwnRow || needs.width >= THREE_FROM.stack);
+  return hasRoom ? { row: [...row, "incidents"], menu } : { row, menu: ["incidents", ...menu] };
+}
+
+function placeOwnTools(needs: ToolNeeds): PlacedTools {
   if (needs.hasRegister) return registerTools(needs);
   const faults = faultsOf(needs);
   const faultsInRow = rowOf(faults, needs);

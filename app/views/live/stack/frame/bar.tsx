@@ -1,5 +1,5 @@
 /** The bar of every live page: the faults, the playback controls, a short timeline, and what the moment offers. */
-import { memo, type ReactNode, useCallback, useRef } from "react";
+import { Fragment, memo, type ReactNode, useCallback, useRef } from "react";
 import type { NameForm } from "../../../../../engine/index.ts";
 import { useMessages } from "../../../../i18n/store.ts";
 import { useRunState, useStarted, useView } from "../../../../playback/live/use.ts";
@@ -44,6 +44,8 @@ export interface BarParts {
   readonly hasTimeline?: boolean;
   /** Stands at the timeline's end. */
   readonly branches?: ReactNode;
+  /** Stands among the faults. */
+  readonly incidents?: ReactNode;
   /** Stands under "More controls". */
   readonly more?: ReactNode;
 }
@@ -74,6 +76,7 @@ export const Bar = memo(function Bar(props: Props) {
     hasTerminals: useView(({ lab }) => lab === null),
     hasRegister: useView(({ register }) => register !== null),
     isPlain,
+    hasIncidents: Boolean(props.incidents),
     isLeaderless: useView(leaderKind) === "none",
     isEmbed,
     hasOwnRow: measures.kind === "tablet",
@@ -105,6 +108,7 @@ export const Bar = memo(function Bar(props: Props) {
     partition: <PartitionButton key="partition" />,
     stepBack: <StepBackButton key="back" />,
     stepThrough: <StepThroughButton key="step" />,
+    incidents: <Fragment key="incidents">{props.incidents}</Fragment>,
     code: <CodeButton key="code" byDefault={steps && width >= CODE_BESIDE_FROM} />,
   };
   return (
