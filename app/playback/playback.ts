@@ -20,6 +20,8 @@ import type { Speed } from "../shared/speed.ts";
 import type { Branching } from "./branching.ts";
 import type { Engine } from "./engine/engine.ts";
 
+export type FaultTiming = NonNullable<Parameters<Coordinator["dispatch"]>[3]>;
+
 export interface Playback extends Branching {
   position(): PlaybackPosition;
   /** @param at no later than the current position, which is the default */
@@ -44,8 +46,12 @@ export interface Playback extends Branching {
   /** Pauses, and goes to the next event of that kind. */
   step(kind: StepKind): Promise<void>;
   stepBack(kind: StepKind): Promise<void>;
-  /** Runs a command at the current position. @returns null, or why it was refused. A refusal changes nothing. */
-  dispatch(command: Command): Promise<CommandRefusal | null>;
+  /**
+   * Runs a command at the current position.
+   * @param timing schedules a fault's repair and repetitions. Only a live run supports it.
+   * @returns null, or why it was refused. A refusal changes nothing.
+   */
+  dispatch(command: Command, timing?: FaultTiming): Promise<CommandRefusal | null>;
   /** Everything that is needed to reproduce the run up to the current position. Null until a run has opened. */
   recording(): Promise<RunRecording | null>;
   /** Runs a computation on the engine. If it fails, the run is not affected. */

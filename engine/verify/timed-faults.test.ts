@@ -76,10 +76,42 @@ it("a stop's duration counts from the exit, also after further commands", async 
   expect(run.commands.at(-1)).toMatchObject({ at: exitedAt + 3 * SECOND, command: { type: "restart", process: N1 } });
 });
 
+const ROLLING: FaultTiming = { duration: 3 * SECOND, repeats: { period: 10 * SECOND, times: 3, others: [N2, N3] } };
+const turnsOf = ({ commands }: Run): string[] =>
+  commands.flatMap(({ at, command }) =>
+    command.type === "stop" || command.type === "restart"
+      ? `${Math.round(at / SECOND)} ${command.type} ${command.process}`
+      : [],
+  );
+
+it("a rolling restart waits for a late exit, and keeps its times through further commands", async () => {
+  const { run, dispatch } = await started();
+  await dispatch({ type: "stop", process: N1 }, ROLLING);
+  await run.advance(14 * SECOND);
+  await dispatch({ type: "pause", process: N2 }, { duration: 10 * SECOND });
+  const turns = turnsOf(run);
+  expect(turns).toEqual(["5 stop n1", "15 restart n1", "17 stop n2", "34 restart n2", "36 stop n3", "39 restart n3"]);
+  for (const at of [16, 20, 32, 35]) {
+    await run.advance(at * SECOND);
+    await dispatch({ type: "snapshot", process: N1 });
+    expect(turnsOf(run)).toEqual(turns);
+  }
+});
+
+it("a rolling restart goes on after an early restart, and skips a member that has crashed", async () => {
+  const { run, dispatch } = await started();
+  await dispatch({ type: "stop", process: N1 }, ROLLING);
+  await run.advance(13 * SECOND);
+  await dispatch({ type: "restart", process: N1 });
+  await dispatch({ type: "crash", process: N2 });
+  expect(turnsOf(run)).toEqual(["5 stop n1", "13 restart n1", "25 stop n3", "35 restart n3"]);
+});
+
 it.each<[Command, FaultTiming, string, string]>([
   [PAUSE, { duration: 3 * SECOND, repeats: { period: 2 * SECOND, times: 2 } }, "period", "from 3000000 to"],
   [PAUSE, { duration: 0 }, "duration", "from 1 to 600000000"],
   [PAUSE, { repeats: { period: 60 * SECOND, times: 12 } }, "times", "from 1 to 11"],
+  [PAUSE, ROLLING, "others", "only a stop"],
   [{ type: "heal" }, { duration: SECOND }, "duration", "heal has no repair"],
 ])("%j with %j is refused", (command, timing, field, limit) => {
   expect(checkTiming(command, timing)).toEqual({ rule: "invalid", field, problem: expect.stringContaining(limit) });

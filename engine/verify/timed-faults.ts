@@ -6,19 +6,27 @@
  * whenever another command has changed what lies ahead.
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
-import type { Command, CommandRefusal, Recorded } from "../bus/command.ts";
+import type { Command, CommandRefusal, ProcessId, Recorded } from "../bus/command.ts";
 import { isDown, NEVER } from "../bus/sim-process.ts";
-import type { SimulatorConfig } from "../bus/simulator.ts";
 import type { RunExecution } from "../run/execution.ts";
 import { comparePositions } from "../run/position.ts";
 import type { Run } from "../run/run.ts";
+import { joinsMembers } from "../trace/links.ts";
 import { isLasting, Layers } from "./layers.ts";
 
 export interface FaultTiming {
   /** The fault is repaired after this time. For a graceful stop, it counts from the member's exit. */
   readonly duration?: Micros;
-  /** The fault begins again at this interval, until it has begun so many `times`. */
-  readonly repeats?: { readonly period: Micros; readonly times: number };
+  /**
+   * The fault begins again at this interval, until it has begun so many `times`. A stop with a duration also waits until
+   * the previous one's member is back.
+   */
+  readonly repeats?: {
+    readonly period: Micros;
+    readonly times: number;
+    /** For a rolling restart: the repetitions of a stop go to these members in turn, and then to the first again. */
+    readonly others?: readonly ProcessId[];
+  };
 }
 
 /** A command that is due at a time, whichever event comes before it. */
@@ -29,6 +37,17 @@ interface Due {
   readonly since: Micros;
   /** For the restart after a stop at `at`: how long after the member's exit it comes. */
   readonly downFor?: Micros;
+  /** Shared by the stops and restarts of one fault. They keep their order, however long an exit takes. */
+  readonly series?: object;
+}
+
+/** A command that has yet to be placed. */
+interface Queued {
+  readonly due: Due;
+  /** Infinite while a restart waits for its member's exit. */
+  at: Micros;
+  /** False for a restart until its member has exited. */
+  isResolved: boolean;
 }
 
 /** The user waits while the whole schedule is simulated. */
@@ -37,6 +56,8 @@ const TIMES_MAX = 100;
 const PERIOD_MIN = 10 * MS;
 /** A stop takes at most two request timeouts, unless the member is paused. */
 const EXIT_WAIT_MAX = 240 * SECOND;
+/** The least time that a restarted member gets to rejoin the cluster before the next stop. */
+const REJOIN_TIME = 2 * SECOND;
 
 function outOfRange(field: string, given: number, min: number, max: number, unit = " µs"): CommandRefusal | null {
   if (Number.isSafeInteger(given) && given >= min && given <= max) return null;
@@ -48,15 +69,19 @@ export function checkTiming({ type }: Command, { duration, repeats }: FaultTimin
     return { rule: "invalid", field: "duration", problem: `${type} has no repair` };
   const refusal = duration === undefined ? null : outOfRange("duration", duration, 1, SPAN_MAX);
   if (refusal !== null || repeats === undefined) return refusal;
-  const { period, times } = repeats;
+  const { period, times, others } = repeats;
+  if (others !== undefined && (type !== "stop" || duration === undefined))
+    return { rule: "invalid", field: "others", problem: "only a stop with a duration can move on to other members" };
   return (
     outOfRange("period", period, Math.max(PERIOD_MIN, duration ?? 0), SPAN_MAX) ??
     outOfRange("times", times, 1, Math.min(TIMES_MAX, 1 + Math.floor(SPAN_MAX / period)), "")
   );
 }
 
-/** The commands that restore what this one has changed to the run's configuration. */
-function repairsOf(command: Command, config: SimulatorConfig): Command[] {
+/** The commands that restore what this one has changed: a link to the others' quality, and the rest to the configuration. */
+function repairsOf(command: Command, { sim, fold }: RunExecution): Command[] {
+  const isMembersLink = command.type === "link" && joinsMembers(command.link);
+  const config = isMembersLink ? { ...sim.config, network: fold.state().conditions.network } : sim.config;
   const sent: Command[] = [];
   const layers = new Layers(config, (one) => {
     sent.push(one);
@@ -70,16 +95,36 @@ function repairsOf(command: Command, config: SimulatorConfig): Command[] {
 }
 
 /** What follows the fault's first command, which was executed at `since`. */
-function expand(command: Command, { duration, repeats }: FaultTiming, since: Micros, config: SimulatorConfig): Due[] {
-  const endsOf = (at: Micros): Due[] => {
-    if (duration === undefined) return [];
-    if (command.type === "stop")
-      return [{ at, since, command: { type: "restart", process: command.process }, downFor: duration }];
-    return repairsOf(command, config).map((repair) => ({ at: at + duration, since, command: repair }));
-  };
+function expand(command: Command, { duration, repeats }: FaultTiming, since: Micros, now: RunExecution): Due[] {
   const starts = Array.from({ length: repeats?.times ?? 1 }, (_, i) => since + i * (repeats?.period ?? 0));
-  return starts.flatMap((at, i) => [...(i === 0 ? [] : [{ at, since, command }]), ...endsOf(at)]);
+  if (command.type === "stop" && duration !== undefined) {
+    const members = [command.process, ...(repeats?.others ?? [])];
+    const series = {};
+    return starts
+      .flatMap((at, i): Due[] => {
+        const process = members[i % members.length] ?? command.process;
+        return [
+          { at, since, series, command: { type: "stop", process } },
+          { at, since, series, command: { type: "restart", process }, downFor: duration },
+        ];
+      })
+      .slice(1);
+  }
+  const endsOf = (at: Micros): Due[] =>
+    duration === undefined
+      ? []
+      : repairsOf(command, now).map((repair) => ({ at: at + duration, since, command: repair }));
+  return starts.flatMap((at) => [{ at, since, command }, ...endsOf(at)]).slice(1);
 }
+
+const queued = (due: Due): Queued => ({ due, at: due.at, isResolved: due.downFor === undefined });
+
+const firstOf = (series: object | undefined, queue: readonly Queued[]): Queued | undefined =>
+  series && queue.find(({ due }) => due.series === series);
+
+/** The commands that wait for no earlier one of their series. */
+const unblocked = (queue: readonly Queued[]): Queued[] =>
+  queue.filter((one) => (firstOf(one.due.series, queue) ?? one) === one);
 
 const isExited = ({ sim }: RunExecution, { command }: Due): boolean =>
   "process" in command && isDown(sim.stateOf(command.process));
@@ -109,31 +154,43 @@ export class TimedFaults {
     if ((pending.length === 0 && begun === undefined) || comparePositions(position, run.head) < 0) return;
     const ahead = await run.lookahead();
     const done = new Set(commands.slice(0, position.commands));
-    const kept = pending.flatMap((recorded) => (done.has(recorded) ? [] : this.#dueOf(recorded, ahead)));
+    const kept = this.#requeue(
+      pending.filter((recorded) => !done.has(recorded)),
+      ahead,
+    );
     const others = commands.slice(position.commands).filter((recorded) => !this.#dues.has(recorded));
-    const added = begun ? expand(begun.command, begun.timing, position.at, ahead.sim.config) : [];
-    run.plan(this.#place(ahead, [...kept, ...others.map((one) => ({ ...one, since: NEVER })), ...added]));
+    const added = begun ? expand(begun.command, begun.timing, position.at, ahead) : [];
+    const fresh = [...others.map((one) => ({ ...one, since: NEVER })), ...added];
+    run.plan(this.#place(ahead, [...kept, ...fresh.map(queued)]));
   }
 
-  #dueOf(recorded: Recorded, now: RunExecution): Due | [] {
-    const due = this.#dues.get(recorded);
-    if (due === undefined || due.since > now.sim.now) return [];
-    const { downFor, ...rest } = due;
-    const hasExited = downFor !== undefined && due.at <= now.sim.now && isExited(now, due);
-    return hasExited ? { ...rest, at: recorded.at } : due;
+  #requeue(pending: readonly Recorded[], ahead: RunExecution): Queued[] {
+    const { now } = ahead.sim;
+    const queue: Queued[] = [];
+    for (const recorded of pending) {
+      const due = this.#dues.get(recorded);
+      if (due === undefined || due.since > now) continue;
+      const { at, downFor, series } = due;
+      const isNext = series !== undefined && firstOf(series, queue) === undefined;
+      // The time of a series' next command is settled once the restart or exit that it counts from has happened.
+      const isSettled =
+        isNext && (downFor === undefined || recorded.at - downFor <= now || (at <= now && isExited(ahead, due)));
+      queue.push(isSettled ? { due, at: recorded.at, isResolved: true } : queued(due));
+    }
+    return queue;
   }
 
-  #place(ahead: RunExecution, dues: readonly Due[]): Recorded[] {
+  #place(ahead: RunExecution, all: readonly Queued[]): Recorded[] {
     const { sim, inline } = ahead;
     const placed: Recorded[] = [];
-    /** `at` is infinite while a restart waits for its member's exit. */
-    let queue = dues.map((due) => ({ due, at: due.at, isResolved: due.downFor === undefined }));
-    const end = Math.max(...dues.map(({ at }) => at)) + EXIT_WAIT_MAX;
+    let queue = all;
+    let ready = unblocked(queue);
+    let end = Math.max(...all.map(({ at }) => at)) + EXIT_WAIT_MAX;
     while (queue.length > 0) {
-      for (const one of queue)
+      for (const one of ready)
         if (one.at === NEVER && isExited(ahead, one.due))
           [one.at, one.isResolved] = [sim.now + (one.due.downFor ?? 0), true];
-      const next = queue.reduce((first, one) => (one.at < first.at ? one : first));
+      const next = ready.reduce((first, one) => (one.at < first.at ? one : first));
       if (sim.nextAt <= (next.at === NEVER ? end : next.at)) {
         sim.runRoundInline(inline);
         continue;
@@ -144,11 +201,20 @@ export class TimedFaults {
         next.at = NEVER;
         continue;
       }
+      const { command, series, since } = next.due;
+      const recorded = { n: sim.n, at: sim.now, command };
+      const isAccepted = sim.command(command, inline) === null;
+      if (isAccepted) placed.push(recorded);
+      if (isAccepted && since !== NEVER) this.#dues.set(recorded, next.due);
       queue = queue.filter((one) => one !== next);
-      const recorded = { n: sim.n, at: sim.now, command: next.due.command };
-      if (sim.command(recorded.command, inline) !== null) continue;
-      placed.push(recorded);
-      if (next.due.since !== NEVER) this.#dues.set(recorded, next.due);
+      const following = firstOf(series, queue);
+      if (following !== undefined) {
+        end = Math.max(end, sim.now + EXIT_WAIT_MAX);
+        if (command.type === "restart") following.at = Math.max(following.at, sim.now + REJOIN_TIME);
+        // Another fault has brought this member down, so the restart is not this fault's to make.
+        else if (!isAccepted) queue = queue.filter((one) => one !== following);
+      }
+      ready = unblocked(queue);
     }
     return placed;
   }

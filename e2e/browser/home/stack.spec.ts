@@ -199,3 +199,14 @@ test.describe(() => {
     await expect(page.locator("[data-cut]")).toHaveCount(0);
   });
 });
+
+test("a link's menu cuts one direction, and a timed cut ends by itself", async ({ page }) => {
+  await page.goto("/?story=lock-queue&stack&speed=1");
+  await button(page, "Cut n1 and n2").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "n1 can’t hear n2" }).click();
+  await button(page, "Reconnect n2 to n1").press("m");
+  await page.getByRole("menuitemradio", { name: "for 5 s", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Cut both ways" }).click();
+  await expect(button(page, "Reconnect n1 and n2")).toBeFocused();
+  await expect(button(page, "Reconnect n2 to n1")).toBeVisible();
+});

@@ -1,30 +1,15 @@
 import type { ReactNode } from "react";
-import {
-  type Command,
-  isDown,
-  type MembershipStep,
-  nameOf,
-  type ProcessId,
-  usualQuality,
-} from "../../../../engine/index.ts";
+import { type Command, isDown, type MembershipStep, nameOf, type ProcessId } from "../../../../engine/index.ts";
 import { useLang, useMessages } from "../../../i18n/store.ts";
 import { useText } from "../../../i18n/use-text.ts";
 import { usePlayer, useView, useRunState } from "../../../playback/live/use.ts";
-import {
-  confPlaceOf,
-  laneIds,
-  leaderId,
-  leaderOrPrimary,
-  memberIds,
-  roleOf,
-  runsRaft,
-} from "../../../shared/view/facts.ts";
+import { confPlaceOf, laneIds, leaderId, roleOf, runsRaft } from "../../../shared/view/facts.ts";
 import { MenuAt, type MenuEntry } from "../../../shared/ui/menu.tsx";
-import { joins, SLOW_FSYNC, SLOW_LATENCY, slowDiskCommand, slowLinkCommands } from "../../../playback/store/slowing.ts";
 import { useWhyEntry } from "../../why-button/why-button.tsx";
 import { offersFor, targetIn } from "../../stage/faults.ts";
-import { useMemberNamer } from "../process-name.tsx";
-import { faultEntries } from "./fault-entries.ts";
+import { slowDiskChoice, slowLinkChoices, stopChoices } from "./fault-choices.ts";
+import { choiceEntries, faultEntries } from "./fault-entries.ts";
+import { useFaultTiming } from "./fault-timing.tsx";
 import { ACTION_MESSAGES } from "./action-messages.ts";
 import { TOOL_MESSAGES } from "./tool-messages.ts";
 
@@ -36,12 +21,12 @@ interface Props {
   readonly byKey: boolean;
   readonly onClose: () => void;
   readonly onWrite: ((id: ProcessId) => void) | null;
-  /** Takes the place of its name, and makes the menu a panel. */
+  /** Takes the place of its name. */
   readonly about?: ReactNode;
   readonly more?: readonly MenuEntry[];
 }
 
-export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
+export function MemberMenu({ id, onWrite, more: own = [], about, ...menu }: Props) {
   const lang = useLang();
   const text = useText();
   const messages = useMessages(TOOL_MESSAGES);
@@ -49,21 +34,22 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
   const player = usePlayer();
   const entry = useCommandEntry();
   const whyEntry = useWhyEntry(id);
-  const name = useView((view) => nameOf(view, id));
-  const target = targetIn(
-    useView((view) => view),
-    id,
-  );
-  const slowEntries = useSlowEntries(id);
+  const view = useView((current) => current);
+  const disk = useRunState(({ spec }) => spec.config.disk);
+  const name = nameOf(view, id);
+  const target = targetIn(view, id);
+  const [timing, header] = useFaultTiming(about ?? name);
+  const context = { view, lang, timing };
   const down = isDown(target.liveness);
   const raftEntries = useRaftEntries(id, down);
   const hasRaft = useView(runsRaft);
 
   const faults = offersFor(target, "restart", "crash", "resume", "pause", "isolate", "reconnect");
-  const entries = faultEntries(faults, player, lang).map((one): MenuEntry => ({ ...one, isMain: true }));
+  const entries = faultEntries(faults, player, lang, timing).map((one): MenuEntry => ({ ...one, isMain: true }));
+  entries.push(...choiceEntries(stopChoices(context, id), player));
   if (down) entries.push(entry("wipe", text("command.wipe"), { type: "wipe", process: id }, { danger: true }));
   if (hasRaft) entries.push(...raftEntries);
-  entries.push(...slowEntries);
+  entries.push(...choiceEntries([slowDiskChoice(context, id, disk), ...slowLinkChoices(context, id)], player));
   if (onWrite !== null)
     entries.push({
       id: "write",
@@ -78,6 +64,7 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
       {...menu}
       label={actionMessages.menuLabel(name)}
       title={name}
+      about={header}
       entries={[...entries, ...own, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
@@ -85,12 +72,13 @@ export function MemberMenu({ id, onWrite, more: own = [], ...menu }: Props) {
 }
 
 /** The menu of a server that offers none of Raft's actions. */
-export function ServerMenu({ id, ...menu }: Omit<Props, "onWrite" | "more">) {
+export function ServerMenu({ id, about, ...menu }: Omit<Props, "onWrite" | "more">) {
   const lang = useLang();
   const player = usePlayer();
   const view = useView((current) => current);
   const whyEntry = useWhyEntry(id);
-  const slowLink = useSlowEntries(id).filter((one) => one.id === "link");
+  const [timing, header] = useFaultTiming(about ?? id);
+  const slowLink = choiceEntries(slowLinkChoices({ view, lang, timing }, id), player);
   const faults = offersFor(
     targetIn(view, id, laneIds(view)),
     "restart",
@@ -100,12 +88,13 @@ export function ServerMenu({ id, ...menu }: Omit<Props, "onWrite" | "more">) {
     "isolate",
     "reconnect",
   );
-  const entries = faultEntries(faults, player, lang).map((one): MenuEntry => ({ ...one, isMain: true }));
+  const entries = faultEntries(faults, player, lang, timing).map((one): MenuEntry => ({ ...one, isMain: true }));
   return (
     <MenuAt
       {...menu}
       label={ACTION_MESSAGES[lang].menuLabel(id)}
       title={id}
+      about={header}
       entries={[...entries, ...slowLink, whyEntry]}
       returnTo={document.querySelector<SVGElement>(`[data-member="${id}"]`)}
     />
@@ -190,43 +179,4 @@ function useRaftEntries(id: ProcessId, down: boolean): MenuEntry[] {
   if (place === "outside" || down)
     entries.push(entry("retire", text("command.retire"), { type: "retire", process: id }, { danger: true }));
   return entries;
-}
-
-/** The menu entries that slow or restore a member's disk and one link: the slow one, or else that to the leader. */
-function useSlowEntries(id: ProcessId): MenuEntry[] {
-  const messages = useMessages(TOOL_MESSAGES);
-  const player = usePlayer();
-  const disk = useRunState(({ spec }) => spec.config.disk);
-  const network = useView((view) => view.network);
-  const { disks, links } = useView(({ slow }) => slow);
-  const titleOf = useMemberNamer("title");
-  const primaryId = useView(leaderOrPrimary);
-  const others = useView(memberIds).filter((member) => member !== id);
-  const slowTo = others.find((member) => links.some((link) => joins(link, id, member)));
-  const other = slowTo ?? others.find((member) => member === primaryId) ?? others[0];
-  // A link between two distant sites may be slower than that already.
-  const isFar = useView(
-    (view) =>
-      other !== undefined &&
-      view.topology.sites.length > 1 &&
-      usualQuality(view, { from: id, to: other }).latencyMin >= SLOW_LATENCY,
-  );
-  const entry = (name: string, title: string, ...commands: Command[]): MenuEntry => ({
-    id: name,
-    title,
-    onSelect: () => {
-      for (const command of commands) void player.dispatch(command);
-    },
-  });
-  const ofDisk = disks.some((slow) => slow.id === id)
-    ? entry("disk", messages.diskUsual, slowDiskCommand(null, id, disk))
-    : entry("disk", messages.diskSlow, slowDiskCommand(SLOW_FSYNC, id, disk));
-  if (other === undefined || (isFar && slowTo === undefined)) return [ofDisk];
-  const link = { from: id, to: other };
-  return [
-    ofDisk,
-    slowTo === undefined
-      ? entry("link", messages.linkSlow(titleOf(other)), ...slowLinkCommands(SLOW_LATENCY, link, network))
-      : entry("link", messages.linkUsual(titleOf(other)), ...slowLinkCommands(null, link, network)),
-  ];
 }

@@ -27,6 +27,9 @@ export interface Opening extends Point {
   readonly byKey: boolean;
 }
 
+/** The ids of a link's two ends. */
+export type LinkId = `${ProcessId} ${ProcessId}`;
+
 export interface PictureControls {
   readonly following: Following;
   /** The click on a member's disc. */
@@ -34,7 +37,7 @@ export interface PictureControls {
   readonly linkAction: (link: LinkContent) => Action;
   /** Names the button that opens a member's panel or a client's menu. */
   readonly menuLabel: (name: string) => string;
-  readonly open: (what: ProcessId | "keys" | "clients" | "log" | "legend", at: Opening) => void;
+  readonly open: (what: ProcessId | LinkId | "keys" | "clients" | "log" | "legend", at: Opening) => void;
   readonly onPoint: (member: ProcessId | null) => void;
   /** The messages that can be held or dropped now. */
   readonly flights: readonly Flight[];

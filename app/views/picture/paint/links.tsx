@@ -1,8 +1,10 @@
-/** The links and wires. A click on one cuts it, and a click on its break reconnects it. */
-import { type PointerEvent, use, useRef, useState } from "react";
+/** The links and wires. A click on one cuts it, and a click on its break reconnects it. Each has a menu. */
+import { type MouseEvent, type PointerEvent, type TouchEvent, use, useRef, useState } from "react";
 import { create } from "zustand";
 import { moveFocus } from "../../../shared/ui/focus.ts";
-import type { PictureProps } from "./controls.ts";
+import { isMenuKey } from "../../../shared/ui/menu-key.ts";
+import { useLongPress } from "../../../shared/ui/use-long-press.ts";
+import { type LinkId, openingOf, type PictureProps } from "./controls.ts";
 import { breakFace, isCut } from "../faces/link.ts";
 import { tonesOf } from "../faces/tones.ts";
 import { along, distance, lengthOf, nearestOn, pathData, type Point } from "../marks/geometry.ts";
@@ -22,11 +24,33 @@ const HEARTBEAT_FRAMES = 12;
 /** The id of the link under the pointer. */
 const usePointed = create<string | null>(() => null);
 
+/** The link on which the pointer or a key last went down. */
+let pressed: LinkContent | undefined;
+
+/** Opens the menu of the `pressed` link on a right click or a long press, which ends that press. */
+function useLinkMenu(controls: PictureProps["controls"]) {
+  const open = (currentTarget: Element, detail = 1): void => {
+    if (pressed) controls?.open(pressed.id as LinkId, openingOf({ currentTarget, detail }));
+    pressed = undefined;
+  };
+  const { handlers, hasFired } = useLongPress(open);
+  const onContextMenu = (event: MouseEvent): void => {
+    event.preventDefault();
+    open(event.currentTarget);
+  };
+  // The mouse events that follow a touch would click the link, and take the focus from the menu.
+  const onTouchEnd = (event: TouchEvent): void => {
+    if (hasFired()) event.preventDefault();
+  };
+  return [controls && { ...handlers, onContextMenu, onTouchEnd }, open] as const;
+}
+
 export function Links({ scene, controls }: PictureProps) {
   const { layout, faces } = scene;
   const all = faces.raft.links.map(({ link }) => link);
   const pointed = usePointed();
   const isMoving = use(MotionContext) !== null;
+  const [handlers] = useLinkMenu(controls);
   /** Where several targets overlap, the nearest corner wins. */
   const linkAt = ({ currentTarget, clientX, clientY }: PointerEvent): LinkContent | undefined => {
     const { x, y, width } = currentTarget.getBoundingClientRect();
@@ -35,7 +59,7 @@ export function Links({ scene, controls }: PictureProps) {
     return near.sort((a, b) => distance(a.breakAt, point) - distance(b.breakAt, point))[0];
   };
   const act = (event: PointerEvent): void => {
-    const link = event.button === 0 ? linkAt(event) : undefined;
+    const link = event.button === 0 ? pressed && linkAt(event) : undefined;
     if (link !== undefined && (event.pointerType !== "touch" || isCut(link))) controls?.linkAction(link).run();
   };
   return (
@@ -44,7 +68,9 @@ export function Links({ scene, controls }: PictureProps) {
         room={layout}
         onPointerMove={(event) => event.pointerType !== "touch" && usePointed.setState(linkAt(event)?.id ?? null, true)}
         onPointerLeave={() => usePointed.setState(null, true)}
-        onPointerUp={act}
+        onPointerDownCapture={(event) => (pressed = linkAt(event))}
+        onPointerUpCapture={act}
+        {...handlers}
       >
         {faces.raft.links.map(({ link, marks }) => (
           <g
@@ -95,9 +121,10 @@ export function Breaks({ scene, controls }: PictureProps) {
   const pointed = usePointed();
   const [focused, setFocused] = useState<string | null>(null);
   const isTouch = useRef(false);
+  const [handlers, open] = useLinkMenu(controls);
   const stop = all.find(({ id }) => id === focused) ?? all[0];
   return (
-    <div role="toolbar" aria-label={controls?.linksLabel} className={scene.layout.lines && css["many"]}>
+    <div role="toolbar" aria-label={controls?.linksLabel} className={scene.layout.lines && css["many"]} {...handlers}>
       {all.map((link) => {
         const { id } = link;
         const action = controls?.linkAction(link);
@@ -115,11 +142,20 @@ export function Breaks({ scene, controls }: PictureProps) {
             data-hint={action?.label}
             aria-label={action?.label}
             aria-hidden={action === undefined || undefined}
+            aria-haspopup={controls && "menu"}
             disabled={action === undefined}
             tabIndex={link === stop ? 0 : -1}
             onFocus={() => setFocused(id)}
-            onKeyDown={(event) => moveFocus(event, event.currentTarget.parentElement)}
-            onPointerDown={({ pointerType }) => (isTouch.current = pointerType === "touch")}
+            onKeyDown={(event) => {
+              pressed = link;
+              if (!isMenuKey(event)) return moveFocus(event, event.currentTarget.parentElement);
+              event.preventDefault();
+              open(event.currentTarget, 0);
+            }}
+            onPointerDown={({ pointerType }) => {
+              pressed = link;
+              isTouch.current = pointerType === "touch";
+            }}
             onClick={({ detail }) => (isCut(link) || detail === 0 || !isTouch.current) && action?.run()}
           >
             <Marks of={marks} within={box} />

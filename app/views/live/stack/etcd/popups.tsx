@@ -11,7 +11,7 @@ import { DETAIL_MESSAGES } from "../frame/detail-messages.ts";
 import type { LegendGroup } from "../legend/legend.tsx";
 import { LEGEND_MESSAGES, type LegendLine } from "../legend/messages.ts";
 import { MemberFacts } from "../frame/member-facts.tsx";
-import { LIVE_MESSAGES } from "../frame/messages.ts";
+import { TOOL_MESSAGES } from "../../cluster/tool-messages.ts";
 import { type PopupProps, Popups, type ServerMenuProps } from "../frame/popups.tsx";
 
 const when = (applies: boolean, ...lines: LegendLine[]): LegendLine[] => (applies ? lines : []);
@@ -63,7 +63,7 @@ export default function EtcdPopups(props: PopupProps) {
 
 function MemberPanel({ scene, id, ...place }: ServerMenuProps) {
   const player = usePlayer();
-  const { viewStore } = useMessages(LIVE_MESSAGES);
+  const { viewStore } = useMessages(TOOL_MESSAGES);
   const more = [{ id: "store", title: viewStore, onSelect: () => focusOn(player, { member: id }) }];
   const { lang } = scene.language;
   const revision = scene.view.etcd?.members.get(id)?.revision;

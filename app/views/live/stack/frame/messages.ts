@@ -10,12 +10,8 @@ const EN = {
   showCard: "Show that write",
   waiting: (who: string) => `${who} waits for another write…`,
   timeline: "Timeline and captions",
-  showCode: "Show its code",
   codeAbout: "each letter is at its next line",
   closeCode: "Close the code",
-  viewStore: "View its store",
-  allKeys: "All keys",
-  allClients: "All clients",
   stopFollowing: "Stop following",
 };
 
@@ -31,12 +27,8 @@ export const LIVE_MESSAGES = defineMessages({
     showCard: "查看那次写入",
     waiting: (who) => `${who} 在等别人写入…`,
     timeline: "时间线和说明",
-    showCode: "查看它的代码",
     codeAbout: "字母标在各自的下一行",
     closeCode: "关闭代码",
-    viewStore: "查看它的存储",
-    allKeys: "所有键",
-    allClients: "所有客户端",
     stopFollowing: "停止跟踪",
   },
 });

@@ -1,4 +1,4 @@
-/** What a click in the live picture opens: a member's panel, a client's menu, a list, the log's slider, or the legend. */
+/** What a click in the live picture opens: a member's panel, a client's or link's menu, a list, the log's slider, or the legend. */
 import type { ComponentProps, ComponentType, ReactNode } from "react";
 import type { MessageId, ProcessId } from "../../../../../engine/index.ts";
 import { useLanguage } from "../../../../i18n/use-text.ts";
@@ -10,8 +10,9 @@ import { MenuAt } from "../../../../shared/ui/menu.tsx";
 import { PopoverAt } from "../../../../shared/ui/popover.tsx";
 import { connectedMembers } from "../../../picture/model/connections.ts";
 import FlightPopover from "../../cluster/flight-popover.tsx";
+import { LinkMenu } from "../../cluster/link-menu.tsx";
 import ProcessMenu from "../../cluster/process-menu.tsx";
-import type { Opening, PictureControls } from "../../../picture/paint/controls.ts";
+import type { LinkId, Opening, PictureControls } from "../../../picture/paint/controls.ts";
 import { PICTURE_MESSAGES } from "../../../picture/scene/messages.ts";
 import type { Scene } from "../../../picture/scene.ts";
 import { pauseBeforeWrite } from "../../lock/guided-offer.ts";
@@ -20,7 +21,7 @@ import { DETAIL_MESSAGES } from "./detail-messages.ts";
 import { guideStepIn } from "./guide.ts";
 import { showCode } from "./code-choice.tsx";
 import { Legend, type LegendGroup } from "../legend/legend.tsx";
-import { LIVE_MESSAGES } from "./messages.ts";
+import { TOOL_MESSAGES } from "../../cluster/tool-messages.ts";
 import css from "./popups.module.css";
 
 export interface Opened extends Opening {
@@ -44,10 +45,12 @@ interface Props extends PopupProps {
   readonly legend: readonly LegendGroup[];
 }
 
+const isLink = (what: string): what is LinkId => what.includes(" ");
+
 export function Popups({ opened: { what, opener, ...at }, scene, range, onClose, ServerMenu, legend }: Props) {
   const { lang } = useLanguage();
   const player = usePlayer();
-  const messages = LIVE_MESSAGES[lang];
+  const messages = TOOL_MESSAGES[lang];
   const { store, cards, tiles } = scene;
   const place = { ...at, onClose };
   if (typeof what === "number") return <FlightPopover message={what} {...place} />;
@@ -73,6 +76,7 @@ export function Popups({ opened: { what, opener, ...at }, scene, range, onClose,
     }));
     return <MenuAt label={title} {...{ title, entries }} {...place} returnTo={opener} />;
   }
+  if (isLink(what)) return <LinkMenu id={what} clientName={scene.model.nameOf} {...place} />;
   const client = [...cards, ...tiles].find(({ id }) => id === what);
   if (client === undefined) return <ServerMenu id={what} scene={scene} {...place} />;
   const about = (

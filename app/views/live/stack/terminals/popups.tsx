@@ -12,7 +12,7 @@ import { ETCD_MESSAGES } from "../../panels/etcd/messages.ts";
 import { RequestScenes } from "../../panels/scenes/request-scenes.tsx";
 import type { ChipContent } from "../../../picture/layouts/terminals/faces.ts";
 import ClientMenu from "../../store/client-menu.tsx";
-import { LIVE_MESSAGES } from "../frame/messages.ts";
+import { TOOL_MESSAGES } from "../../cluster/tool-messages.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
 import css from "./terminals.module.css";
 
@@ -46,7 +46,7 @@ export default function Popups({ opened, view, enlarged, onEnlarge, onChoose, on
   const { consoleRequest } = ETCD_MESSAGES[lang];
   if (client === undefined) return null;
   if (clients.length > 1) {
-    const { allClients } = LIVE_MESSAGES[lang];
+    const { allClients } = TOOL_MESSAGES[lang];
     const entries = clients.map((one) => ({
       id: one.id,
       title: one.fault === "" ? one.name : `${one.name}: ${one.fault}`,
