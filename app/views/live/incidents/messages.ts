@@ -1,5 +1,5 @@
-import { type Micros, SECOND } from "../../../../engine/index.ts";
-import { FAULT_FIGURES, type Harm, type IncidentId, TUNED_TIMERS } from "../../../../engine/api/staged-incidents.ts";
+import { type Both, type Micros, SECOND } from "../../../../engine/index.ts";
+import { FAULT_FIGURES, type IncidentId, TUNED_TIMERS } from "../../../../engine/api/staged-incidents.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 
 interface IncidentWords {
@@ -16,6 +16,7 @@ interface IncidentWords {
 const en = (time: Micros): string => `${time / SECOND}\u00a0s`;
 const zh = (time: Micros): string => `${time / SECOND}\u00a0秒`;
 const { lasts, fsync, noticedAfter, spike, spikeLasts, spikes, downFor } = FAULT_FIGURES;
+const pair = (...both: Both<string>): Both<string> => both;
 const TUNED = `--heartbeat-interval=${TUNED_TIMERS.heartbeatMs} --election-timeout=${TUNED_TIMERS.electionMs}`;
 
 const EN: Readonly<Record<IncidentId, IncidentWords>> = {
@@ -108,8 +109,6 @@ const ZH: typeof EN = {
   },
 };
 
-type ByHarm = Readonly<Record<Harm, string>>;
-
 export const INCIDENT_MESSAGES = defineMessages({
   en: {
     incidents: EN,
@@ -126,19 +125,19 @@ export const INCIDENT_MESSAGES = defineMessages({
     again: "Play it again",
     dismiss: "Close the incident",
     cure: (what: string) => `Cure: ${what}`,
-    sides: ["Without the cure", "With the cure"] as const as readonly [string, string],
-    show: ["Play it without the cure", "Play it with the cure"] as const as readonly [string, string],
+    sides: pair("Without the cure", "With the cure"),
+    show: pair("Play it without the cure", "Play it with the cure"),
     cost: "Cost",
     spared: {
       failed: "No write failed, so this incident did not happen, and there is no cure to offer.",
       stall: "The remaining members were a majority, so the outage did not happen, and there is no cure to offer.",
       leaders: "The leader stayed in office, so this incident did not happen, and there is no cure to offer.",
-    } as ByHarm,
+    },
     helped: {
       failed: "With the cure, fewer writes failed.",
       stall: "With the cure, a majority remained.",
       leaders: "With the cure, the leader changed less often.",
-    } as ByHarm,
+    },
     useless: "The cure did not help in this run.",
     rows: { stall: "Writes stalled", failed: "Failed writes", leaders: "Leader changes", lock: "The lock" },
     none: "never",

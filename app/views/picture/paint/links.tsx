@@ -1,5 +1,5 @@
 /** The links and wires. A click on one cuts it, and a click on its break reconnects it. Each has a menu. */
-import { type MouseEvent, type PointerEvent, type TouchEvent, use, useRef, useState } from "react";
+import { type MouseEvent, type PointerEvent, use, useRef, useState } from "react";
 import { create } from "zustand";
 import { moveFocus } from "../../../shared/ui/focus.ts";
 import { isMenuKey } from "../../../shared/ui/menu-key.ts";
@@ -33,16 +33,12 @@ function useLinkMenu(controls: PictureProps["controls"]) {
     if (pressed) controls?.open(pressed.id as LinkId, openingOf({ currentTarget, detail }));
     pressed = undefined;
   };
-  const { handlers, hasFired } = useLongPress(open);
+  const { handlers } = useLongPress(open);
   const onContextMenu = (event: MouseEvent): void => {
     event.preventDefault();
     open(event.currentTarget);
   };
-  // The mouse events that follow a touch would click the link, and take the focus from the menu.
-  const onTouchEnd = (event: TouchEvent): void => {
-    if (hasFired()) event.preventDefault();
-  };
-  return [controls && { ...handlers, onContextMenu, onTouchEnd }, open] as const;
+  return [controls && { ...handlers, onContextMenu }, open] as const;
 }
 
 export function Links({ scene, controls }: PictureProps) {
