@@ -165,7 +165,7 @@ describe("the names and sites", () => {
 
 it("shortens a long label among those of its kind, and leaves a short one whole", () => {
   const labels = { n1: HOSTS[0]!, n2: HOSTS[1]!, A: "billing job", B: "nightly report job" };
-  expect(labelWordings(labels, "n2")).toEqual(["ip-10-0-12-102", "…102"]);
+  expect(labelWordings(labels, "n2")).toEqual(["ip-10-0-12-102", "…10-0-12-102", "…0-12-102", "…12-102", "…102"]);
   expect(labelWordings(labels, "A")).toEqual(["billing job"]);
   expect(labelWordings(labels, "C")).toEqual([]);
 });

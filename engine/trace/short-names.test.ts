@@ -78,6 +78,19 @@ it("keeps the last word whole, unless no title has room for it", () => {
   );
 });
 
+it("keeps as many shared words as each form has room for, if the names differ only at the end", () => {
+  const names = [1, 2].map((end) => `production-etcd-control-plane-node-${end}`);
+  expect(wordingsOf(names)[0]!.slice(1)).toEqual([
+    "…etcd-control-plane-node-1",
+    "…control-plane-node-1",
+    "…plane-node-1",
+    "…node-1",
+    "…1",
+  ]);
+  expect(forms("title", ...names)).toEqual(["…control-plane-node-1", "…control-plane-node-2"]);
+  expect(forms("short", ...names)).toEqual(["…node-1", "…node-2"]);
+});
+
 it("gives no two names the same wording", () => {
   const names = ["a", "a-a", "b-a-a", "a.a", "-a", "a-", "a--a", "b a"];
   const all = wordingsOf(names).flatMap((own) => [...new Set(own.map((text) => text.replace("…", "")))]);

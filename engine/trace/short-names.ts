@@ -4,6 +4,8 @@ import type { MemberName } from "./topology.ts";
 
 /** The most characters that each form aims at. A longer last word stays whole, unless not even a title has room for it. */
 const LENGTHS = { title: 24, short: 12, disc: 3 };
+/** A short form with fewer characters, such as "…1", does not look like a name. */
+const SHORT_MIN = 4;
 
 const SEPARATOR = /[-._:/\s]/;
 /** Each word keeps the separator that precedes it. */
@@ -40,7 +42,7 @@ export function wordingsOf(names: readonly string[]): string[][] {
       stems.every((other, i) => i === own || !other.some((_, from) => bare(other.slice(from)) === end));
     const ends = words
       .map((_, from) => bare(words.slice(from)))
-      .slice(Math.max(1, sharedStart(stems)))
+      .slice(1)
       .filter(isOwn);
     return [...new Set([names[own] ?? "", words.join(""), ...ends.map((end) => `…${end}`)])];
   });
@@ -66,10 +68,23 @@ function withoutMiddle(word: string): string {
   return signs.length <= LENGTHS.title ? word : [...signs.slice(0, half - 1), "…", ...signs.slice(-half)].join("");
 }
 
+/**
+ * The wordings that a short form may take. It omits the words that all names share, except for those that it needs
+ * to look like a name.
+ * @param distinct the name without the shared words
+ */
+function shortWordings(wordings: readonly string[], distinct: string): string[] {
+  const least = wordings.findLast((text) => lengthOf(text) >= SHORT_MIN) ?? "";
+  const most = Math.max(lengthOf(`…${distinct}`), lengthOf(least));
+  return wordings.filter((text) => !text.startsWith("…") || lengthOf(text) <= most);
+}
+
 /** @param given each named member with its name */
 export function memberNames(given: readonly (readonly [ProcessId, string])[]): Record<string, MemberName> {
   const names = given.map(([, name]) => name);
   const wordings = wordingsOf(names);
+  const stems = stemsOf(names);
+  const distinct = stems.map((words) => bare(words.slice(sharedStart(stems))));
   const cut = wordings.map((own) => withoutMiddle(own.at(-1) ?? ""));
   const monograms = monogramsOf(
     names,
@@ -78,9 +93,10 @@ export function memberNames(given: readonly (readonly [ProcessId, string])[]): R
   return Object.fromEntries(
     given.map(([id, full], i): [ProcessId, MemberName] => {
       const own = wordings[i] ?? [];
-      const within = (length: number): string =>
-        own.find((text) => lengthOf(text) <= length) ?? (allDiffer(cut) ? cut[i] : own.at(-1)) ?? full;
-      const forms = { full, title: within(LENGTHS.title), short: within(LENGTHS.short), disc: monograms[i] ?? id };
+      const within = (length: number, choices: readonly string[]): string =>
+        choices.find((text) => lengthOf(text) <= length) ?? (allDiffer(cut) ? cut[i] : own.at(-1)) ?? full;
+      const short = within(LENGTHS.short, shortWordings(own, distinct[i] ?? ""));
+      const forms = { full, title: within(LENGTHS.title, own), short, disc: monograms[i] ?? id };
       return [id, { ...forms, wordings: own }];
     }),
   );

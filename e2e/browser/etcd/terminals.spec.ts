@@ -149,7 +149,9 @@ test.describe(() => {
   // On the fast clock, a token can come and go between two looks.
   test.use({ frameClock: FEW_FRAMES });
 
-  test("two clicks from the home page put a key and show its path, and two more fire a watch", async ({ page }) => {
+  test("two clicks from the home page put a key and show its path, and a second terminal watches it", async ({
+    page,
+  }) => {
     await page.goto("/");
     await page.getByRole("link", { name: "etcd", exact: true }).click();
     await expect(page.getByRole("heading", { name: "Write a key, and watch it travel." })).toBeVisible();
@@ -159,9 +161,12 @@ test.describe(() => {
     await page.waitForFunction(() => document.querySelector("[data-token][data-kind=copy]") !== null);
     await expect(page.locator("[data-key=greeting][data-changed]")).toContainText("hello");
     await expect(page.locator("[data-step-number]")).toHaveText(["1", "2", "3", "4"]);
-    await button(page, "+ watch greeting").click();
+    await expect(button(page, "+ watch greeting")).toBeHidden();
+    await button(page, "+ Terminal").click();
+    await page.locator("[data-terminal=t2] input").press("Enter");
     await expect(page.locator("[data-key=greeting]")).toHaveAccessibleName(/watched by t2/);
-    await button(page, "Run").click();
+    await page.locator("[data-terminal=t1] input").fill("put greeting again");
+    await page.locator("[data-terminal=t1] input").press("Enter");
     await expect(page.getByRole("list", { name: "Steps" })).toContainText("t2’s watch fires");
     await expect(screen(page, "t2")).toContainText("PUTgreetingagain");
   });

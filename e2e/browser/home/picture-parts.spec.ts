@@ -77,7 +77,8 @@ test("on the etcd page, a phone shows a put's key, a watch has a wire, and the s
   await atEachSize(page, sizes([1440, 800], [844, 390], [360, 720]), async () => {
     await expectSeen(page.locator("[data-key=greeting], [data-entry]"), "the new key");
   });
-  await button(page, /^\+ watch/).click();
+  await button(page, "+ Terminal").click();
+  await page.locator("[data-terminal=t2] input").press("Enter");
   await expect(page.locator("[data-link^='t2 ']")).toHaveAttribute("data-look", "wire");
   await expect(page.getByText(/^on n\d$/).filter({ visible: true })).toHaveCount(1);
   await button(page, "How to read this").click();

@@ -1,5 +1,15 @@
 /** Turns a draft into a description, or finds the problem of each field. */
-import { LATENCY_MAX, MEMBERS_MAX, type Micros, MS, processIds } from "../../../../engine/index.ts";
+import {
+  clientName,
+  LATENCY_MAX,
+  MEMBERS_MAX,
+  type Micros,
+  MS,
+  processIds,
+  type RunConfig,
+  SPARE_TERMINALS,
+  STEADY_WRITER,
+} from "../../../../engine/index.ts";
 import {
   type ClusterDescription,
   electionMsMaxInLab,
@@ -15,6 +25,7 @@ export type Field = `${"member" | "site" | "between"}-${number}` | "within" | "h
 export type FieldProblem =
   | NameProblem
   | { readonly is: "no-name" | "long-site" | "no-members" | "latency" | "below-within" }
+  | { readonly is: "client-name"; readonly client: string }
   | { readonly is: "heartbeat" | "election"; readonly min: number; readonly max: number }
   | { readonly is: "warm-up"; readonly max: number };
 
@@ -41,11 +52,28 @@ function longestLatency(draft: Draft): Micros {
 /** Whether a vote takes so long that elections may time out one after another. */
 export const isTooFar = (draft: Draft): boolean => 4 * longestLatency(draft) > microsIn(draft.election);
 
-function memberProblems(draft: Draft): Found[] {
+/** The sites that have members, each with the members that its loss leaves. Empty if the cluster is in one site. */
+export function siteLosses(draft: Draft): { readonly site: number; readonly left: number }[] {
+  const { length } = draft.members;
+  const losses = sitesIn(draft).map((_, site) => ({ site, left: length - sizeOf(draft, site) }));
+  return losses.filter(({ left }) => left > 0 && left < length);
+}
+
+/** A member with a client's name would make the steps and the headline ambiguous. */
+function clientNameProblem(name: string, { lab }: RunConfig): FieldProblem | null {
+  const own = lab ? processIds("c", lab.clients.length).map(clientName) : ["t1", ...SPARE_TERMINALS];
+  const problem = nameProblem("", name, {}, [STEADY_WRITER, "etcdctl", ...own]);
+  return problem?.is === "short-name" ? { is: "client-name", client: problem.other } : null;
+}
+
+function memberProblems(draft: Draft, config: RunConfig): Found[] {
   const ids = idsOf(draft);
   const names = Object.fromEntries(draft.members.map(({ name }, i) => [ids[i] ?? "", name]));
   const reserved = processIds("n", MEMBERS_MAX);
-  return draft.members.map(({ name }, i) => [`member-${i}`, nameProblem(ids[i] ?? "", name.trim(), names, reserved)]);
+  return draft.members.map(({ name }, i) => [
+    `member-${i}`,
+    nameProblem(ids[i] ?? "", name.trim(), names, reserved) ?? clientNameProblem(name.trim(), config),
+  ]);
 }
 
 function siteProblems(draft: Draft): Found[] {
@@ -69,7 +97,7 @@ function latencyProblems(draft: Draft): Found[] {
   return [["within", isLatency(within) ? null : { is: "latency" }], ...between];
 }
 
-function timerProblems(draft: Draft, isLab: boolean): Found[] {
+function timerProblems(draft: Draft, { lab }: RunConfig): Found[] {
   const electionMs = millisIn(draft.election);
   const bad = timerOutOfRange({ heartbeatMs: millisIn(draft.heartbeat), electionMs });
   if (bad) {
@@ -77,16 +105,16 @@ function timerProblems(draft: Draft, isLab: boolean): Found[] {
     return [[field, { is: field, min: bad.min, max: bad.max }]];
   }
   const max = electionMsMaxInLab(longestLatency(draft));
-  return isLab && electionMs > max ? [["election", { is: "warm-up", max }]] : [];
+  return lab && electionMs > max ? [["election", { is: "warm-up", max }]] : [];
 }
 
-/** @param isLab whether the cluster is for a lock's clients, which cannot wait long for its first leader */
-export function problemsOf(draft: Draft, isLab: boolean): Problems {
+/** @param config the run to describe. A lock's clients have letters as names, and cannot wait long for a first leader */
+export function problemsOf(draft: Draft, config: RunConfig): Problems {
   const found = [
-    ...memberProblems(draft),
+    ...memberProblems(draft, config),
     ...siteProblems(draft),
     ...latencyProblems(draft),
-    ...timerProblems(draft, isLab),
+    ...timerProblems(draft, config),
   ];
   return new Map(found.flatMap(([field, problem]) => (problem === null ? [] : [[field, problem]])));
 }

@@ -41,7 +41,7 @@ export default function DescribeDialog({ onClose }: { readonly onClose: () => vo
   const { seed, config } = useRunState((state) => state.spec);
   const { work, setWork, discard, finish } = useDraft(config);
   const { draft } = work;
-  const problems = problemsOf(draft, config.lab !== undefined);
+  const problems = problemsOf(draft, config);
   const fields: FieldsProps = {
     draft,
     problemAt: (field) => {

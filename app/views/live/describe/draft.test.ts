@@ -7,7 +7,7 @@ import { storyNamed } from "../../../playback/live/stories.ts";
 import { SUBJECT_SPECS } from "../../../playback/live/subjects.ts";
 import { ConfigSchema } from "../../../shared/link/schema.ts";
 import { canDescribe } from "./can-describe.ts";
-import { descriptionOf, problemsOf } from "./check.ts";
+import { descriptionOf, problemsOf, siteLosses } from "./check.ts";
 import { described, undescribed } from "./config.ts";
 import { type Draft, draftOf, PRESETS, withMemberAdded, withMembers, withNames, withPreset } from "./draft.ts";
 import { withList } from "./work.ts";
@@ -62,6 +62,8 @@ describe("a problem is found at its field", () => {
     ["a repeated name", named("a", "b", " A"), { "member-0": "repeated", "member-2": "repeated" }],
     ["an overlong name", named("x".repeat(64)), { "member-0": "too-long" }],
     ["another member's id", named("", "n9"), { "member-1": "short-name" }],
+    ["a client's name", named("writer", " Etcdctl", "A"), { "member-0": "client-name", "member-1": "client-name" }],
+    ["a terminal's name", named("t2"), { "member-0": "client-name" }],
     ["an id that a move gives to another member", moved, { "member-0": "short-name" }],
     ["a site without members", { ...THREE, members: THREE.members.slice(0, 4) }, { "site-2": "no-members" }],
     ["a site without a name", { ...THREE, sites: ["a", " ", "c"] }, { "site-1": "no-name" }],
@@ -74,13 +76,24 @@ describe("a problem is found at its field", () => {
     ["a timeout of four heartbeats", { ...THREE, election: "499" }, { election: "election" }],
     ["a timeout above etcd's limit", { ...THREE, election: "50001" }, { election: "election" }],
   ])("%s", (_what, draft, expected) => {
-    expect(Object.fromEntries([...problemsOf(draft, false)].map(([field, { is }]) => [field, is]))).toEqual(expected);
+    expect(Object.fromEntries([...problemsOf(draft, ETCD)].map(([field, { is }]) => [field, is]))).toEqual(expected);
+  });
+  it("the letter of a lock's client", () => {
+    expect([...problemsOf(named("A", "D"), HOME)]).toEqual([["member-0", { is: "client-name", client: "A" }]]);
   });
   it("a timeout that outlasts a lab's warm-up", () => {
     const slow = { ...THREE, election: "50000" };
-    expect(problemsOf(slow, false).size).toBe(0);
-    expect(problemsOf(slow, true).get("election")).toEqual({ is: "warm-up", max: 14_975 });
+    expect(problemsOf(slow, ETCD).size).toBe(0);
+    expect(problemsOf(slow, HOME).get("election")).toEqual({ is: "warm-up", max: 14_975 });
   });
+});
+
+it("considers the loss of neither an empty site nor the only site", () => {
+  expect(siteLosses(draftOf(ETCD))).toEqual([]);
+  expect(siteLosses({ ...THREE, members: THREE.members.slice(0, 3) })).toEqual([
+    { site: 0, left: 1 },
+    { site: 1, left: 2 },
+  ]);
 });
 
 it("orders the members by site, and gives each pair its latency", () => {
@@ -133,7 +146,7 @@ describe.each([
       }),
     );
     const valid = (await fc.sample(drafts, { seed: 1, numRuns: 1_000 })).filter(
-      (draft) => problemsOf(draft, config.lab !== undefined).size === 0,
+      (draft) => problemsOf(draft, config).size === 0,
     );
     expect(valid.length).toBeGreaterThan(50);
     for (const next of valid.map((draft) => started(config, draft))) expect(v.parse(ConfigSchema, next)).toEqual(next);

@@ -2,9 +2,9 @@
 import { majority } from "../../../../engine/index.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import controls from "../../../shared/ui/controls.module.css";
-import { isTooFar } from "./check.ts";
+import { isTooFar, siteLosses } from "./check.ts";
 import css from "./describe.module.css";
-import { type Draft, sizeOf } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { useSiteTitles } from "./fields.ts";
 import { DESCRIBE_MESSAGES } from "./messages.ts";
 
@@ -12,17 +12,20 @@ export function Tolerance({ draft }: { readonly draft: Draft }) {
   const messages = useMessages(DESCRIBE_MESSAGES);
   const members = draft.members.length;
   const needed = majority(members);
-  const sites = useSiteTitles(draft).map((title, site) => ({ site, title, left: members - sizeOf(draft, site) }));
+  const titles = useSiteTitles(draft);
+  const losses = siteLosses(draft);
   return (
     <div className={css["tolerance"]}>
       <p role="status">{messages.majority(needed, members)}</p>
-      <ul>
-        {sites.map(({ site, title, left }) => (
-          <li key={site} className={left < needed ? css["fatal"] : undefined}>
-            {(left < needed ? messages.cannotLose : messages.canLose)(title, left)}
-          </li>
-        ))}
-      </ul>
+      {losses.length > 0 && (
+        <ul>
+          {losses.map(({ site, left }) => (
+            <li key={site} className={left < needed ? css["fatal"] : undefined}>
+              {(left < needed ? messages.cannotLose : messages.canLose)(titles[site] ?? "", left)}
+            </li>
+          ))}
+        </ul>
+      )}
       {isTooFar(draft) && <p className={controls["problem"]}>{messages.tooFar}</p>}
     </div>
   );

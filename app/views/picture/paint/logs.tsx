@@ -1,5 +1,6 @@
 /** The members' logs, on one axis of indexes. */
 import type { AnimationEventHandler, ReactNode } from "react";
+import { STEADY_WRITER } from "../../../../engine/index.ts";
 import { openingOf, type PictureProps } from "./controls.ts";
 import type { CellFace } from "../faces/cell.ts";
 import type { FootFace, LogFace } from "../faces/log.ts";
@@ -9,12 +10,16 @@ import { PICTURE_MESSAGES } from "../scene/messages.ts";
 import { type Flourish, useFlourish, useLeaving } from "./motion.ts";
 import { Marks } from "./paint.tsx";
 import { laneAt } from "../scene/routes.ts";
+import type { Scene } from "../scene.ts";
 import { boxStyle, flag, slidingStyle, termStyle } from "./style.ts";
 
 const FADE_IN: Flourish = {
   keyframes: [{ opacity: 0 }, { opacity: 1 }],
   options: { duration: 400, easing: "ease-in" },
 };
+
+/** The steady writer adds several entries during one slide or fade, so its logs move in steps. */
+const isFast = (scene: Scene): boolean | undefined => scene.view.etcd?.connections.has(STEADY_WRITER);
 
 export function Logs(props: PictureProps) {
   const { scene, controls } = props;
@@ -23,7 +28,7 @@ export function Logs(props: PictureProps) {
   const top = laneAt(layout, 0).box.y;
   const area = { x: layout.log.x, y: top, width: layout.width - layout.log.x, height: layout.heads.raft.y - top - 2 };
   return (
-    <>
+    <div style={isFast(scene) ? { "--slide": "0s" } : {}}>
       {controls && logs.length > 0 && (
         <>
           <div {...controls.log.props} className={css["area"]} style={boxStyle(area)} />
@@ -36,7 +41,7 @@ export function Logs(props: PictureProps) {
         <Log key={log.id} {...props} log={log} />
       ))}
       {foot && <Foot {...props} foot={foot} />}
-    </>
+    </div>
   );
 }
 
@@ -97,7 +102,7 @@ function Cell({ scene, controls, log, cell, onLeft }: CellProps) {
   // An entry that no token has brought would cover its neighbour, which is still sliding away.
   const body = useFlourish<HTMLDivElement>(null, {
     ...FADE_IN,
-    isEntrance: !onLeft && (scene.hops.length === 0 || isSolid),
+    isEntrance: !onLeft && !isFast(scene) && (scene.hops.length === 0 || isSolid),
   });
   const { cursor } = controls?.log ?? {};
   return (

@@ -1,5 +1,6 @@
-/** The commands that a new user is offered: a first put, a watch on its key, and a put that fires that watch. */
-import { type EtcdView, isTerminal } from "../../../../../engine/index.ts";
+/** The commands that a new user is offered: a first put, and a watch on its key. */
+import { type EtcdView, isTerminal, STEADY_WRITER } from "../../../../../engine/index.ts";
+import type { RunState } from "../../../../playback/store/run-state.ts";
 
 /** `invited`: a first command is typed already, and a second terminal is offered. */
 export type Typing = "none" | "allowed" | "invited";
@@ -18,4 +19,14 @@ export function offeredKey(etcd: EtcdView): string {
   return own?.id ?? "greeting";
 }
 
-export const nextPut = (etcd: EtcdView, key: string): string => `put ${key} ${etcd.keys.has(key) ? "again" : "hello"}`;
+/** Whether the run has no command, fault, story or steady writer. Only such a run has room for invitations. */
+export const isUntouched = ({
+  isEdited,
+  recording,
+  story,
+  view,
+}: Pick<RunState, "isEdited" | "recording" | "story" | "view">): boolean =>
+  isEdited !== true &&
+  (recording?.commands.length ?? 0) === 0 &&
+  story === undefined &&
+  !view.clients.has(STEADY_WRITER);

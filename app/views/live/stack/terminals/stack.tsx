@@ -24,7 +24,7 @@ import { useControls } from "../frame/use-controls.tsx";
 import { useSites } from "../sites/context.ts";
 import { useLayers } from "../use-layers.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
-import type { Typing } from "./offers.ts";
+import { isUntouched, type Typing } from "./offers.ts";
 import { LiveStore } from "./store.tsx";
 import css from "./terminals.module.css";
 import { useHeldUnderPointer } from "./use-held.ts";
@@ -38,22 +38,23 @@ export default function TerminalStack({ typing, ...props }: FrameProps & { reado
   const language = useLanguage();
   const cause = useCause(layers);
   const external = useExternalNews(view);
-  const hasActed = useRunState(({ isEdited, story }) => isEdited === true || story !== undefined);
+  const isNew = useRunState(isUntouched);
   const isGateway = etcd.programs !== undefined;
   const isUnused = etcd.console !== null && terminalsOf(etcd).every(({ lines }) => lines.length === 0);
   const isLow = useHeldUnderPointer(!isGateway && isAboutMembers(view));
   const hasHints = typing === "invited" && isUnused && !isGateway && !isLow;
+  const isInviting = useHeldUnderPointer(isNew) && hasHints;
   const usual = storeHeadline(view, language, cause);
   const headline = (): Headline => {
     const { invitation, about } = TYPING_MESSAGES[language.lang];
     const { title, warning, tone } = external;
     if (isGateway) return { title, detail: warning || usual.title, ...(tone === "danger" && { topic: "alarm" }) };
-    const isInviting = hasHints && !hasActed && cause.chain === null && view.status.leader !== null;
-    return isInviting && incidentOf(view) === null ? { title: invitation, detail: about } : usual;
+    const isIdle = hasHints && isNew && cause.chain === null && view.status.leader !== null;
+    return isIdle && incidentOf(view) === null ? { title: invitation, detail: about } : usual;
   };
   return (
     <Column {...props} layers={layers} chain={cause.chain} incident={null} headline={headline()}>
-      {(room) => <TerminalPicture {...{ layers, cause, room, typing, hasHints, isLow }} />}
+      {(room) => <TerminalPicture {...{ layers, cause, room, typing, hasHints, isInviting, isLow }} />}
     </Column>
   );
 }
@@ -63,22 +64,30 @@ interface PictureProps {
   readonly cause: Pick<SceneOptions, "chain" | "hops">;
   readonly room: Room;
   readonly typing: Typing;
+  /** The first terminal offers commands. */
   readonly hasHints: boolean;
+  /** The picture also offers a second terminal, and shows where the first key will land. */
+  readonly isInviting: boolean;
   /** The panels give way to the members. */
   readonly isLow: boolean;
 }
 
-function TerminalPicture({ layers, cause, room, typing, hasHints, isLow }: PictureProps) {
+function TerminalPicture({ layers, cause, room, typing, hasHints, isInviting, isLow }: PictureProps) {
   const language = useLanguage();
   const ruler = useRuler();
   const { view, etcd, model } = layers;
   const typed = useTerminalControls(layers, typing, hasHints);
   const latest = terminalsOf(etcd).find(({ id }) => id === typed.options.recent[0]);
   const { layOut } = useSites();
-  const layout = terminalLayout(room, view, latest, { hasFreeColumn: hasHints, isLow, layOut });
+  const layout = terminalLayout(room, view, latest, {
+    hasFreeColumn: isInviting,
+    isLow,
+    hasPrompt: typing !== "none",
+    layOut,
+  });
   const { controls, first, pointed, popupIn } = useControls(layers, layout.log.columns);
-  const expectsEntry = hasHints && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
-  const wantsVacancy = typed.options.wantsVacancy && !isLow;
+  const expectsEntry = isInviting && cause.chain === null && view.status.leader !== null && layout.log.columns > 1;
+  const wantsVacancy = isInviting || etcd.programs !== undefined;
   const options = { ...cause, ...typed.options, wantsVacancy, first, pointed, expectsEntry, hasControls: true };
   const scene = terminalSceneOf({ view, model, layout, language, ruler }, etcd, options);
   return (
@@ -88,7 +97,7 @@ function TerminalPicture({ layers, cause, room, typing, hasHints, isLow }: Pictu
         <Terminals scene={scene} controls={typed.controls} worded={(lines) => wordedLines(lines, language.lang)} />
       }
       store={
-        <LiveStore {...{ scene, controls, layers }} hasHint={hasHints} hasVacancy={scene.console.vacancy !== null} />
+        <LiveStore {...{ scene, controls, layers }} hasHint={isInviting} hasVacancy={scene.console.vacancy !== null} />
       }
       popups={
         <>

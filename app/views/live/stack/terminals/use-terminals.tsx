@@ -20,7 +20,7 @@ import type { TerminalOptions } from "../../../picture/layouts/terminals/scene.t
 import type { TerminalControls } from "../../../picture/layouts/terminals/terminals.tsx";
 import type { EtcdLayers } from "../etcd/system.ts";
 import { TYPING_MESSAGES } from "./messages.ts";
-import { FIRST_COMMAND, nextPut, offeredKey, type Typing } from "./offers.ts";
+import { FIRST_COMMAND, offeredKey, type Typing } from "./offers.ts";
 import type { Opened } from "./popups.tsx";
 import css from "./terminals.module.css";
 
@@ -30,7 +30,7 @@ const Popups = lazyPanel(() => import("./popups.tsx"));
 const HEAD_WIDTH = { still: 64, typing: 146 };
 
 interface Connected {
-  readonly options: Required<Pick<TerminalOptions, "recent" | "enlarged" | "wantsVacancy" | "headWidth" | "programs">>;
+  readonly options: Required<Pick<TerminalOptions, "recent" | "enlarged" | "headWidth" | "programs">>;
   readonly controls: TerminalControls;
   readonly popup: ReactNode;
 }
@@ -60,7 +60,7 @@ export function useTerminalControls({ view, etcd }: EtcdLayers, typing: Typing, 
   const addTerminal = useOpenTerminal(switchTo);
   const key = offeredKey(etcd);
   const addWatch = useOpenTerminal(() => {
-    if (etcd.console !== null && !memory.drafts[etcd.console.id]) memory.setDraft(etcd.console.id, nextPut(etcd, key));
+    if (etcd.console !== null && !memory.drafts[etcd.console.id]) memory.setDraft(etcd.console.id, FIRST_COMMAND);
     player.play();
   });
   const open = (clients: Opened["clients"], { currentTarget: element, detail }: MouseEvent<HTMLElement>): void =>
@@ -119,8 +119,7 @@ export function useTerminalControls({ view, etcd }: EtcdLayers, typing: Typing, 
   };
   const popup = opened && <Popups {...{ opened, view, enlarged, onEnlarge }} onChoose={switchTo} onOpen={setOpened} />;
   const programs = externalClientsOf(view).map(({ id }) => id);
-  const wantsVacancy = isGateway || typing === "invited";
-  return { options: { recent, enlarged, wantsVacancy, headWidth, programs }, controls, popup };
+  return { options: { recent, enlarged, headWidth, programs }, controls, popup };
 }
 
 function Programs() {

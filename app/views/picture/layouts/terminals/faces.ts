@@ -61,6 +61,7 @@ export interface ConsoleFace extends Face {
 export const LINE_HEIGHT = 18;
 /** A terminal's header, its prompt, and the space around its lines. */
 export const TERMINAL_FRAME = { head: 36, foot: 44, padding: 6 };
+export const TEXT_INSET = 8;
 export const PANEL_RADIUS = 14;
 export const CHIP_TYPE: Type = { size: 13, weight: 600 };
 

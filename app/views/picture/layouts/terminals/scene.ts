@@ -35,6 +35,7 @@ import {
   LINE_HEIGHT,
   TERMINAL_FRAME,
   type TerminalContent,
+  TEXT_INSET,
 } from "./faces.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
 
@@ -95,7 +96,23 @@ interface PanelWishes {
   readonly hasFreeColumn?: boolean;
   /** The terminals and the list give way to the lanes. */
   readonly isLow?: boolean;
+  /** The reader may type, so the ids of named members stand above the prompt. */
+  readonly hasPrompt?: boolean;
   readonly layOut?: LayoutMaker;
+}
+
+/** The advance of a terminal's font. The ids' font is a little narrower. */
+const CHARACTER_WIDTH = 7.8;
+/** The ids scroll if they need more rows than this. */
+const ID_ROWS_MAX = 2.5;
+
+/** The rows that a terminal needs for its latest command, its cursor and the members' ids. */
+function rowsNeeded(terminal: ConsoleView, ids: string, width: number): number {
+  const columns = Math.floor((width - 2 * (TERMINAL_FRAME.padding + TEXT_INSET)) / CHARACTER_WIDTH);
+  const rowsOf = (text: string): number => Math.ceil(text.length / columns);
+  const lines = latestLines(terminal);
+  const output = lines.reduce((sum, { text }) => sum + (isTableLine(text) ? 1 : Math.max(1, rowsOf(text))), 0);
+  return output === 0 ? 0 : output + Number(terminal.busy) + Math.min(ID_ROWS_MAX, rowsOf(ids));
 }
 
 /** The terminals grow while the latest one has a pasted block or a table that does not fit, and never hide its output to give way. */
@@ -103,13 +120,16 @@ export function terminalLayout(
   room: Room,
   view: Mirror,
   latest: ConsoleView | undefined,
-  { hasFreeColumn = false, isLow = false, layOut = layoutOf }: PanelWishes = {},
+  { hasFreeColumn = false, isLow = false, hasPrompt = false, layOut = layoutOf }: PanelWishes = {},
 ): Layout {
   const counts = { ...terminalCounts(laneIds(view).length), hasFreeColumn };
   const usual = layOut(room, counts);
   const lines = latest === undefined ? [] : latestLines(latest);
+  const ids = Object.entries(hasPrompt ? view.topology.names : {}).map(([id, { short }]) => `${id} ${short}`);
+  const width = view.etcd?.terminals?.size ? boxAt(usual.cards, 0).width : usual.heads.clients.width;
+  const rows = latest === undefined ? 0 : rowsNeeded(latest, ids.join(" "), width);
   const fits = ({ cards }: Layout): boolean =>
-    lines.length * LINE_HEIGHT <= boxAt(cards, 0).height - TERMINAL_FRAME.head - TERMINAL_FRAME.foot;
+    rows * LINE_HEIGHT <= boxAt(cards, 0).height - TERMINAL_FRAME.head - TERMINAL_FRAME.foot;
   const low = isLow && usual.isSide ? layOut(room, { ...counts, terminals: "low" }) : null;
   if (low !== null && fits(low)) return low;
   const isBlock =

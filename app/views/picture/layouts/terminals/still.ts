@@ -7,13 +7,11 @@ import { PICTURE_MESSAGES } from "../../scene/messages.ts";
 import { placeIn, words } from "../../marks/pieces.ts";
 import { boxAt } from "../../scene/routes.ts";
 import type { Type } from "../../marks/text-fit.ts";
-import { LINE_HEIGHT, TERMINAL_FRAME, type TerminalFace } from "./faces.ts";
+import { LINE_HEIGHT, TERMINAL_FRAME, type TerminalFace, TEXT_INSET } from "./faces.ts";
 import { LIST_PADDING, listFace, ROW_HEIGHT, ROW_TYPE, rowBox, rowFace } from "./list-faces.ts";
 import { TERMINAL_MESSAGES } from "./messages.ts";
 import { keyListOf } from "./rows.ts";
 import type { TerminalScene } from "./scene.ts";
-
-const TEXT_INSET = 8;
 
 /** @param worded translates the shell's own notices, and adds the page's hints */
 export function stillScreen(
