@@ -141,6 +141,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "docs/guides/locks/": "lock sandbox, 沙盒",
   "docs/guides/marking/": "grade homework, grade students, teacher, gradebook, csv, 成绩, 老师",
   "docs/guides/own-cluster/": "availability zone, data center, region, topology, 可用区, 机房, 站点",
+  "docs/guides/incidents/": "postmortem, outage, SIGTERM, 事故, 故障演练, 滚动重启",
   "docs/guides/publishing/": "slides, embed, export gif, export video, export image, captions, 字幕, 视频",
   "docs/guides/raft-exercise/": "练习, 习题, 初始日志",
   "docs/guides/real-clients/": "gateway, 网关, 真实客户端",
