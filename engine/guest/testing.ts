@@ -1,7 +1,7 @@
 /** The runtime, loaded for tests, and ways to run a program on it. */
 import { guestAssets } from "../../scripts/build/guest-cache.ts";
 import type { LabConfig } from "../labs/config.ts";
-import { installGuestEngine } from "../labs/own/source.ts";
+import { installGuestEngine } from "../labs/own/installed.ts";
 import { ALL_SYSTEMS } from "../run/systems.ts";
 import { ownLab } from "../verify/search/own/lab.ts";
 import { compile } from "./compile.ts";

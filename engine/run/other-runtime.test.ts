@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { MS } from "../base/units.ts";
 import { programOf } from "../guest/testing.ts";
-import { guestEngineFor } from "../labs/own/source.ts";
+import { guestEngineFor } from "../labs/own/installed.ts";
 import { A, B, labOf, who } from "../labs/cases/parts.ts";
 import { DEFAULT_CONFIG } from "./config.ts";
 import { labRunConfig } from "./labs.ts";

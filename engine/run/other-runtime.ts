@@ -1,5 +1,5 @@
 /** A user's program may behave differently on another runtime, and then its recorded commands no longer fit its run. */
-import { guestEngineFor } from "../labs/own/source.ts";
+import { guestEngineFor } from "../labs/own/installed.ts";
 import { isOtherRuntime } from "../systems/all/libraries.ts";
 import type { Branch, Branches } from "./branches.ts";
 import type { RunSpec } from "./config.ts";

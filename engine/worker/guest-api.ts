@@ -1,6 +1,7 @@
 /** The worker API that loads the runtime for users' programs. It works in a worker that began with `guest-host.ts`. */
 import { present } from "../base/assert.ts";
-import { type GuestEngine, installGuestEngine } from "../labs/own/source.ts";
+import { installGuestEngine } from "../labs/own/installed.ts";
+import type { GuestEngine } from "../labs/own/source.ts";
 import { type Library } from "../systems/all/libraries.ts";
 
 /** The runtime's files, without the libraries. */

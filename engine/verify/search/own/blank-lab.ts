@@ -2,7 +2,8 @@
 import { present } from "../../../base/assert.ts";
 import { usualProgramOf } from "../../../labs/catalog.ts";
 import { DEFAULT_PARAMS, LAB_SERVERS_MAX, type LabConfig, STEP_TIME, WARM_UP } from "../../../labs/config.ts";
-import { ADDRESS, guestEngineFor, type LabSource, type OwnServers, type Untested } from "../../../labs/own/source.ts";
+import { guestEngineFor } from "../../../labs/own/installed.ts";
+import { ADDRESS, type LabSource, type OwnServers, type Untested } from "../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../run/registry.ts";
 import { runAlone, valuesIn } from "./runs.ts";
 

@@ -8,7 +8,8 @@ import { formatValue, type LabConfig, OWN_TIME_LIMITS } from "../../../labs/conf
 import { CONTENDERS, withClients, withParams } from "../../../labs/form.ts";
 import type { ImportedFiles } from "../../../labs/own/draft.ts";
 import { isDraft, joinSource, splitSource } from "../../../labs/own/driver.ts";
-import { guestEngineFor, SOURCE_MAX, type Untested } from "../../../labs/own/source.ts";
+import { guestEngineFor } from "../../../labs/own/installed.ts";
+import { SOURCE_MAX, type Untested } from "../../../labs/own/source.ts";
 import { systemOf } from "../../../labs/systems.ts";
 import type { SystemRegistry } from "../../../run/registry.ts";
 import { rulesOf } from "./kinds/index.ts";

@@ -1,5 +1,5 @@
 /** Redis in the whole stack: a primary that answers at once, replicas that follow, and a sentinel. */
-import { clientName, present } from "../../../../../engine/index.ts";
+import { present, processName } from "../../../../../engine/index.ts";
 import type { ClientRow } from "../../../stage/lock/card-model.ts";
 import { clientModels, type Trouble } from "../../model/card-models.ts";
 import { marksAmong } from "../../model/follow.ts";
@@ -37,7 +37,7 @@ export const redisStack: StackSystem = (view, language, options = {}) => {
     ),
     chain,
     steps: chain === null ? [] : redisSteps(chain, view, lang),
-    nameOf: clientName,
+    nameOf: processName,
     tokenOf: (hop, legs) => redisToken(view, lang, hop, legs),
     renewedAt: () => 0,
   };

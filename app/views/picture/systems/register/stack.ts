@@ -1,5 +1,5 @@
 /** The replicated register in the picture. It has members and logs, and neither a lock nor a store. */
-import { clientName } from "../../../../../engine/index.ts";
+import { processName } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { entryLabel } from "../../../../shared/view/entries.ts";
 import { shortChange } from "../../../stage/log/model.ts";
@@ -42,7 +42,7 @@ export const registerStack: StackSystem = (view, language, { followed = null } =
     marks: marksAmong(followed, []),
     chain,
     steps: chain === null ? [] : registerSteps(chain, view, language),
-    nameOf: clientName,
+    nameOf: processName,
     tokenOf: (hop, legs) => registerToken(lang, hop, legs),
     tokensAreMessages: true,
     renewedAt: () => 0,

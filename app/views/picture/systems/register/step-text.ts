@@ -1,5 +1,5 @@
 /** Words the register's steps, and the messages that travel in them. */
-import { clientName, type Leg, present } from "../../../../../engine/index.ts";
+import { type Leg, present, processName } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import type { Language } from "../../../../i18n/language.ts";
 import { shorten } from "../../../../shared/shorten.ts";
@@ -54,14 +54,14 @@ function requestText(step: ChainStep, chain: Chain, _view: Mirror, { lang }: Lan
   const messages = REGISTER_MESSAGES[lang];
   const { from, to, text = "", cause } = present(chain.legs[0], "a chain has a leg");
   const isInVain = state === "stuck" || state === "failed";
-  if (state === "failed" && ofKind(chain.legs, "refusal").length > 0) return messages.refuses(to, clientName(from));
+  if (state === "failed" && ofKind(chain.legs, "refusal").length > 0) return messages.refuses(to, processName(from));
   const waiting = ofKind(chain.legs, "ask", "forward", "read").find(({ stop }) => stop?.why === "waiting");
   if (waiting && state === "stuck" && (name === "asks" || name === "reads")) return messages.waitsAt(waiting.to);
-  if (chain.kind === "read") return readText(step, chain, clientName, lang);
+  if (chain.kind === "read") return readText(step, chain, processName, lang);
   if (name === "answers") return isInVain ? READ_MESSAGES[lang].answerStuck : READ_MESSAGES[lang].answers(to);
   if (name === "asks" && cause?.is === "membership") return messages.changes(from, cause.change);
-  if (name === "asks" && !isInVain) return messages.writes(clientName(from), shorten(text, VALUE_SHOWN));
-  return replicationText(step, chain, clientName, lang) ?? "";
+  if (name === "asks" && !isInVain) return messages.writes(processName(from), shorten(text, VALUE_SHOWN));
+  return replicationText(step, chain, processName, lang) ?? "";
 }
 
 export function registerToken(lang: Lang, { id, kind, stop }: Hop, legs: readonly Leg[]): TokenWords {

@@ -1,5 +1,5 @@
 /** ZooKeeper in the whole stack: sequential znodes that live as long as their sessions, on a replicated log. */
-import { clientName, present } from "../../../../../engine/index.ts";
+import { present, processName } from "../../../../../engine/index.ts";
 import type { ClientRow } from "../../../stage/lock/card-model.ts";
 import { clientModels, type Trouble } from "../../model/card-models.ts";
 import { marksAmong } from "../../model/follow.ts";
@@ -27,7 +27,7 @@ export const zooKeeperStack: StackSystem = (view, language, options = {}) => {
     marks: marksAmong(followed, [...entries.values()]),
     chain,
     steps: chain === null ? [] : zooKeeperSteps(chain, view, language),
-    nameOf: clientName,
+    nameOf: processName,
     tokenOf: (hop, legs) => zooKeeperToken(view, lang, hop, legs),
     renewedAt: (client) => libraries.get(client)?.pingedAt ?? 0,
   };
