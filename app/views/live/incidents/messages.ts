@@ -60,7 +60,7 @@ const EN: Readonly<Record<IncidentId, IncidentWords>> = {
     fault: `A follower dies. A new member is added before the dead one is removed, with etcd’s strict check off. It starts ${en(lasts)} later.`,
     cure: () => "Remove the dead member first",
     cured: `The dead member is removed, and then the new one is added. It still starts ${en(lasts)} later.`,
-    price: "Leave --strict-reconfig-check on, and etcd refuses the wrong order.",
+    price: "With its strict check on, as it is by default, etcd refuses the wrong order.",
   },
 };
 
@@ -105,7 +105,7 @@ const ZH: typeof EN = {
     fault: `一个跟随者宕机。在关闭 etcd 严格检查的情况下，不移除它就先添加新成员。新成员 ${zh(lasts)}后才启动。`,
     cure: () => "先移除宕机的成员",
     cured: `先移除宕机的成员，再添加新成员。新成员仍是 ${zh(lasts)}后启动。`,
-    price: "保持 --strict-reconfig-check 开启，etcd 就会拒绝错误的顺序。",
+    price: "严格检查默认是开启的，这时 etcd 会拒绝错误的顺序。",
   },
 };
 
