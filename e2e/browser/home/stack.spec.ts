@@ -64,7 +64,7 @@ test("a client is put on a side of a partition, and a notice names the missing q
   await button(page, "Partition…").click();
   await page.getByRole("combobox", { name: "B", exact: true }).selectOption("Side 1");
   await page.getByRole("combobox", { name: "n3" }).selectOption("New side");
-  await expect(page.getByText("3 sides: n1 B | n2 | n3")).toBeVisible();
+  await expect(page.getByText("3 sides: n1, B | n2 | n3")).toBeVisible();
   await button(page, "Partition").click();
   await button(page, "Step A").click();
   await expect(button(page, "Step A")).toContainText("unlock");
