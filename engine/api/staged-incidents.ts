@@ -9,4 +9,4 @@ export {
   startOf,
   TUNED_TIMERS,
 } from "../incidents/incident.ts";
-export { type Harm, HARMS, hasHappened, hasHelped } from "../incidents/verdict.ts";
+export { HARMS, hasHappened, hasHelped } from "../incidents/verdict.ts";

@@ -2,7 +2,7 @@
 import type { Incident } from "../trace/incident.ts";
 import { FAULT_FIGURES, type IncidentId } from "./incident.ts";
 
-export type Harm = "failed" | "stall" | "leaders";
+type Harm = "failed" | "stall" | "leaders";
 
 /** What each incident is about. */
 export const HARMS: Readonly<Record<IncidentId, Harm>> = {

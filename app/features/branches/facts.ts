@@ -1,6 +1,6 @@
 /** Lists the facts about one branch at one time, the most serious first. */
 import { memberModel } from "../../views/stage/cluster/model.ts";
-import { clientName, type Micros, nameIn } from "../../../engine/index.ts";
+import { clientName, type Micros, nameIn, STEADY_WRITER } from "../../../engine/index.ts";
 import {
   callsAt,
   type ForkComparison,
@@ -50,11 +50,19 @@ export function factsOf(
           remark: languageOf(strings.lang).find(`check.${violation.rule}`) ?? violation.rule,
           isAnomaly: true,
         },
+    ...writerFacts(replay, at, strings),
     ...(replay.programs.length > 0
       ? [...fileFacts(replay, at, strings), ...programFacts(replay, at, strings)]
       : dataFacts(replay, at, strings)),
     ...serverFacts(replay, at, strings),
   ];
+}
+
+/** The steady writer's key ends the same however many of its writes have failed. */
+function writerFacts({ account }: Replay, at: Micros, { failedWrites }: BranchStrings): BranchFact[] {
+  const ended = account.cost.writes.filter((write) => write.client === STEADY_WRITER && write.at <= at);
+  const failed = ended.filter(({ fate, member }) => fate !== "succeeded" && member !== null);
+  return ended.length === 0 ? [] : [{ id: "failed", kind: "failed", name: failedWrites, is: String(failed.length) }];
 }
 
 function fileFacts(replay: Replay, at: Micros, { stage, stillThere }: BranchStrings): BranchFact[] {

@@ -22,12 +22,12 @@ const LEAD: Micros = SECOND;
 /** At normal speed, no incident plays for longer than this. */
 const PLAYS_FOR: Micros = 20 * SECOND;
 
-export async function startIncident(player: LivePlayback, id: IncidentId): Promise<void> {
+export async function startIncident(player: LivePlayback, id: IncidentId, signal: AbortSignal): Promise<void> {
   const { spec, incident } = readRunState(player.runId);
   const request = player.latestRequest;
   const base = { seed: spec.seed, config: incident?.base ?? spec.config };
   const staged = await player.compute((engine) => engine.stageIncident(id, base));
-  if (request === player.latestRequest) await playSide(player, staged, 0, {});
+  if (request === player.latestRequest && !signal.aborted) await playSide(player, staged, 0, {});
 }
 
 /** A cure on the same cluster is a branch, so the run without it stays in the list of branches. */

@@ -9,13 +9,16 @@ test("an incident takes two clicks, its cure is a branch, and a link opens both 
   await press(page, "Incidents…");
   await page.getByRole("button", { name: /^Slow disk/ }).click();
   await button(panel, "Skip to the cost").click();
-  await button(panel, "Cure: Take the slow member out").click();
+  await button(panel, "Cure: Shut the slow member down").click();
   await expect(panel).toContainText("the slow member is killed");
   await button(panel, "Skip to the cost").click();
   await expect(panel).toContainText("With the cure, fewer writes failed.");
   expect((await new AxeBuilder({ page }).include("[data-incident]").analyze()).violations).toEqual([]);
   const costs = await panel.getByRole("cell").allTextContents();
-  expect(costs).toHaveLength(6);
+  expect(costs).toHaveLength(8);
+  await press(page, "1 other branch");
+  await expect(page.getByRole("dialog")).toContainText("More writes fail in one than in the other.");
+  await page.keyboard.press("Escape");
 
   const link = await shareLink(page);
   await page.goto("about:blank");

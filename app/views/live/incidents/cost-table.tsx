@@ -20,6 +20,7 @@ export function CostTable({ costs }: { readonly costs: readonly Incident[] }) {
   const rows: readonly (readonly [string, (cost: Incident) => string | number])[] = [
     [words.rows.stall, stall],
     [words.rows.failed, ({ failed, applied }) => (applied === 0 ? failed : words.applied(failed, applied))],
+    [words.rows.slowest, ({ slowestWrite }) => (slowestWrite === 0 ? "–" : localize(roughTime(slowestWrite), lang))],
     [words.rows.leaders, ({ leaderChanges }) => leaderChanges.length],
     ...(costs.some(({ lock }) => lock !== null) ? [[words.rows.lock, lockFate] as const] : []),
   ];

@@ -16,15 +16,20 @@ export default function IncidentsDialog({ onClose }: { readonly onClose: () => v
   const player = usePlayer();
   const hasLock = useView(({ lab }) => lab?.goal === "lock");
   const [isStaging, setStaging] = useState(false);
+  const [closing] = useState(() => new AbortController());
+  const cancel = (): void => {
+    closing.abort();
+    onClose();
+  };
   const start = (id: IncidentId): void => {
     if (isStaging) return;
     setStaging(true);
-    startIncident(player, id)
+    startIncident(player, id, closing.signal)
       .catch((error: unknown) => player.reportError(error))
-      .finally(onClose);
+      .finally(() => closing.signal.aborted || onClose());
   };
   return (
-    <Dialog wide title={heading} close={close} onClose={onClose}>
+    <Dialog wide title={heading} close={close} onClose={cancel}>
       <div className={css["list"]} aria-busy={isStaging}>
         {INCIDENT_IDS.map((id) => (
           <button key={id} type="button" onClick={() => start(id)}>

@@ -25,6 +25,10 @@ interface Stage {
   readonly action?: readonly [label: string, run: () => Promise<void>];
 }
 
+/** The number of members, by site. */
+const sizesOf = ({ config }: StagedRun): string =>
+  (config.topology?.sites ?? [config]).map(({ members }) => members).join("+");
+
 /** The worker measures a run while it plays. */
 function useCost(run: StagedRun | undefined): Incident | undefined {
   const player = usePlayer();
@@ -39,24 +43,27 @@ function useCost(run: StagedRun | undefined): Incident | undefined {
   return known?.run === run ? known?.cost : undefined;
 }
 
-function useStage(incident: StagedIncident): Stage {
+function useStage(incident: StagedIncident, side: Side | null): Stage {
   const words = useMessages(INCIDENT_MESSAGES);
   const player = usePlayer();
   const { id, runs, isCured } = incident;
-  const side = useRunState(shownSide);
+  const isLoading = useRunState(({ goal }) => goal !== null);
   const isOver = useRunState(({ headAt }) => headAt >= runs[side ?? 0].until);
   const without = useCost(side === null ? undefined : runs[0]);
   const cured = useCost(side !== null && isCured ? runs[1] : undefined);
   const told = words.incidents[id];
   const play = (which: Side) => () => playBeside(player, incident, which, words.sides);
   if (side === null) return { text: words.changed, action: [words.again, play(0)] };
+  if (isLoading) return { text: words.measuring };
   if (!isOver)
     return { text: side === 0 ? told.fault : told.cured, action: [words.skip, () => skipToCost(player, runs[side])] };
   if (without === undefined || (isCured && cured === undefined)) return { text: words.measuring };
-  if (!hasHappened(id, without)) return { text: `${told.fault} ${words.spared[HARMS[id]]}`, costs: [without] };
+  if (!hasHappened(id, without)) {
+    const sentences = [told.fault, words.spared[HARMS[id]], without.failed > 0 ? words.stillFailed : ""];
+    return { text: sentences.join(" "), costs: [without] };
+  }
   if (cured === undefined) {
-    const sizes = runs[1].config.topology?.sites.map(({ members }) => members).join("+") ?? "";
-    const label = words.cure(told.cure(sizes));
+    const label = words.cure(told.cure(sizesOf(runs[1])));
     return { text: told.fault, costs: [without], action: [label, () => playCure(player, incident, words.sides)] };
   }
   const other = side === 0 ? 1 : 0;
@@ -70,14 +77,16 @@ function useStage(incident: StagedIncident): Stage {
 export default function IncidentPanel({ incident }: { readonly incident: StagedIncident }) {
   const words = useMessages(INCIDENT_MESSAGES);
   const { runId } = usePlayer();
-  const { text, costs, action } = useStage(incident);
-  const { members, preVote } = incident.runs[0].config;
+  const side = useRunState(shownSide);
+  const { text, costs, action } = useStage(incident, side);
+  const run = incident.runs[side ?? 0];
   const { name } = words.incidents[incident.id];
   return (
     <section className={css["panel"]} aria-label={name} data-incident={incident.id}>
       <div className={css["words"]}>
         <p role="status">
-          <strong>{name}</strong> <span>{incident.isOwn ? words.own : words.preset(members, preVote)}</span>
+          <strong>{side === 1 ? words.withCure(name) : name}</strong>{" "}
+          <span>{incident.isOwn ? words.own : words.preset(sizesOf(run), run.config.preVote)}</span>
           <br />
           {text}
         </p>
