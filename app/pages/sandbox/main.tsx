@@ -8,6 +8,7 @@ import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { mayNeedRecovery } from "../../shared/view/facts.ts";
 import { awaitsEngine, showsLayers, subjectOf } from "../../playback/store/selectors.ts";
 import { lazyPanel } from "../../views/boundary/lazy-panel.tsx";
+import { canDescribe } from "../../views/live/describe/can-describe.ts";
 import { type PlainParts, PlainView } from "../../views/live/plain/view.tsx";
 import { CONTROL_MESSAGES } from "../../views/live/stack/messages.ts";
 import { LiveFrame } from "../../views/live/stack/frame/frame.tsx";
@@ -70,8 +71,8 @@ export function Main({ plain, loading, tools, show }: Props) {
   const incident = useRunState((state) => state.incident);
   const [isChoosing, setChoosing] = useState(false);
   const incidents = useMemo(() => <IncidentsButton onOpen={() => setChoosing(true)} />, []);
-  // Real clients and a user's own program cannot be moved to another cluster.
-  const isStageable = useRunState(({ spec: { config } }) => !config.etcd?.outside && !config.lab?.source);
+  // An incident may move the run to another cluster.
+  const isStageable = useRunState(({ spec }) => canDescribe(spec.config));
   const more = (
     <>
       {kind !== "raft" && <DescribeEntry />}

@@ -114,7 +114,7 @@ export const INCIDENT_MESSAGES = defineMessages({
     incidents: EN,
     heading: "Incidents",
     newRun: "Each starts a new run, in which one client writes ten times a second.",
-    withHolder: "The lock’s first holder works on until the end.",
+    withHolder: "The lock’s first holder has work for the whole incident.",
     staging: "Preparing the run…",
     own: "on your cluster",
     preset: (members: string, hasPreVote: boolean) =>
@@ -163,7 +163,7 @@ export const INCIDENT_MESSAGES = defineMessages({
     incidents: ZH,
     heading: "事故",
     newRun: "每个事故都会开始新的运行，其中一个客户端每秒写入十次。",
-    withHolder: "锁的第一个持有者会一直工作到最后。",
+    withHolder: "锁的第一个持有者的工作会贯穿整个事故。",
     staging: "正在准备运行…",
     own: "在你的集群上",
     preset: (members, hasPreVote) => `在 ${members} 个成员的示例集群上${hasPreVote ? "" : "，未开启 PreVote"}`,
