@@ -31,6 +31,8 @@ export async function bundleChunks(
     root: ROOT,
     logLevel: "warn",
     plugins: shipped ? [recordPackages(), ...plugins] : plugins,
+    // The HPACK decoder depends on a copy of Node's own streams.
+    ...(platform === "node" && { resolve: { alias: { "readable-stream": "node:stream" } } }),
     ssr: { noExternal: true, external: shipped ? [] : ["react", "react-dom"] },
     build: {
       write: false,

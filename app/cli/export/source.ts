@@ -20,7 +20,7 @@ import { type Coordinator, FILE_LIMITS, maskProblemText, present } from "../../.
 import { prepareRun } from "../../../engine/mask/prepare.ts";
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordReplay } from "../../../engine/story/record-replay.ts";
-import { createExtendedApi } from "../../../engine/worker/extended-api.ts";
+import { createSharingApi } from "../../../engine/worker/sharing-api.ts";
 import { builtInSource, pageNamed, type SandboxSource, type StorySource } from "./built-in.ts";
 
 export interface Origin {
@@ -63,7 +63,7 @@ export type Source = StorySource | RunSource;
 export type AnySource = Source | SandboxSource | ChallengeSource;
 
 const SHOWN_LENGTH = 80;
-const compute: Compute = (task) => task(createExtendedApi(ALL_SYSTEMS) as Required<Coordinator>);
+const compute: Compute = (task) => task(createSharingApi(ALL_SYSTEMS) as Required<Coordinator>);
 
 /** Throws an error with a message for the user. */
 export async function readAnySource(given: string, prepare: PrepareRun = maskSecrets): Promise<AnySource> {

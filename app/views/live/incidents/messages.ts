@@ -84,7 +84,7 @@ const ZH: typeof EN = {
     fault: `成员之间的延迟 ${spikes} 次升到 ${zh(spike)}，每次持续 ${zh(spikeLasts)}。`,
     cure: () => "加长定时器",
     cured: `同样的尖峰，但集群使用 ${TUNED}。`,
-    price: "领导者崩溃后，换人会更慢，所以租约的 TTL 也要加长。",
+    price: "领导者宕机后，换人会更慢，所以租约的 TTL 也要加长。",
   },
   "deaf-member": {
     name: "成员失聪",
