@@ -78,7 +78,7 @@ it("keeps the last word whole, unless no title has room for it", () => {
   );
 });
 
-it("keeps as many shared words as each form has room for, if the names differ only at the end", () => {
+it("keeps enough shared words to look like a name, if the names differ only at the end", () => {
   const names = [1, 2].map((end) => `production-etcd-control-plane-node-${end}`);
   expect(wordingsOf(names)[0]!.slice(1)).toEqual([
     "…etcd-control-plane-node-1",
@@ -87,7 +87,7 @@ it("keeps as many shared words as each form has room for, if the names differ on
     "…node-1",
     "…1",
   ]);
-  expect(forms("title", ...names)).toEqual(["…control-plane-node-1", "…control-plane-node-2"]);
+  expect(forms("title", ...names)).toEqual(["…node-1", "…node-2"]);
   expect(forms("short", ...names)).toEqual(["…node-1", "…node-2"]);
 });
 

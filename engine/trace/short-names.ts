@@ -69,11 +69,11 @@ function withoutMiddle(word: string): string {
 }
 
 /**
- * The wordings that a short form may take. It omits the words that all names share, except for those that it needs
- * to look like a name.
+ * The wordings for a name within a sentence. Once it is shortened, it omits the words that all names share, except for
+ * those that it needs to look like a name.
  * @param distinct the name without the shared words
  */
-function shortWordings(wordings: readonly string[], distinct: string): string[] {
+function tellingWordings(wordings: readonly string[], distinct: string): string[] {
   const least = wordings.findLast((text) => lengthOf(text) >= SHORT_MIN) ?? "";
   const most = Math.max(lengthOf(`…${distinct}`), lengthOf(least));
   return wordings.filter((text) => !text.startsWith("…") || lengthOf(text) <= most);
@@ -93,10 +93,10 @@ export function memberNames(given: readonly (readonly [ProcessId, string])[]): R
   return Object.fromEntries(
     given.map(([id, full], i): [ProcessId, MemberName] => {
       const own = wordings[i] ?? [];
-      const within = (length: number, choices: readonly string[]): string =>
+      const choices = tellingWordings(own, distinct[i] ?? "");
+      const within = (length: number): string =>
         choices.find((text) => lengthOf(text) <= length) ?? (allDiffer(cut) ? cut[i] : own.at(-1)) ?? full;
-      const short = within(LENGTHS.short, shortWordings(own, distinct[i] ?? ""));
-      const forms = { full, title: within(LENGTHS.title, own), short, disc: monograms[i] ?? id };
+      const forms = { full, title: within(LENGTHS.title), short: within(LENGTHS.short), disc: monograms[i] ?? id };
       return [id, { ...forms, wordings: own }];
     }),
   );

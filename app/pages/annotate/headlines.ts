@@ -67,7 +67,7 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
       const view = viewAt(replay, inMicros(at));
       const headline = headlineOf(view, language);
       const event = events.get(at);
-      const wording = headline.title === before.title ? before.wording : newsIn(headline, view, language);
+      const wording = headline.title === before.title ? before.wording : newsIn(view, language);
       const isNews = wording !== before.wording;
       before = { title: headline.title, wording };
       const suggestion = isNews ? suggestionOf(at, headline, event, language) : null;
@@ -78,13 +78,13 @@ export function suggestionsIn(replay: Replay, { start, end }: Span, language: La
 }
 
 /** The part of a headline that has to change for a new suggestion. */
-function newsIn(headline: Headline, view: Mirror, language: Language): string {
+function newsIn(view: Mirror, language: Language): string {
   // The digits and dots of a host name would be taken for a count and for the end of a sentence.
-  const { title } = view.topology?.names ? headlineOf(withoutNames(view), language) : headline;
+  const { title, topic } = headlineOf(withoutNames(view), language);
   // A headline that only counts, such as the votes that are missing, is suggested once.
   const counted = title.replaceAll(/\b\d+\b/g, "");
   // A lock's state is the same news with and without its queue, which a member's fault moves into the title.
-  return headline.topic === "lock" ? counted.replace(/[.。].*/, "") : counted;
+  return topic === "lock" ? counted.replace(/[.。].*/, "") : counted;
 }
 
 const withoutNames = (view: Mirror): Mirror => ({ ...view, topology: { ...view.topology, names: {} } });
