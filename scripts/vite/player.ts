@@ -191,7 +191,8 @@ function groupChunks(outputs: readonly OutputChunk[]): (output: OutputChunk) => 
   const systems = [...new Set(modules.flatMap((id) => systemOfModule(id) ?? []))].sort();
   const closures = systems.map((system) => closure(...modules.filter((id) => systemOfModule(id) === system)));
   return (output) => {
-    if (startup.has(output)) return "main";
+    // The little that a drawing shares with the worker must not make it load a block of the engine.
+    if (startup.has(output) || (drawing.has(output) && worker.has(output))) return "main";
     const users = systems.filter((_, i) => closures[i]?.has(output));
     if (!worker.has(output) && users.length === 0) {
       if (drawing.has(output))

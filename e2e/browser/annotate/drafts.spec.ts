@@ -41,10 +41,10 @@ test("refused fields are named where the story is published, and stay over a rel
   await title(page).fill("t".repeat(300));
   await setTime(page, "End (s)", "soon");
   await page.getByText("Names", { exact: true }).click();
-  await page.getByLabel("Server n1").fill("etcd-frankfurt-1");
+  await page.getByLabel("Server n1").fill("n2");
   await page.reload();
-  await expect(page.getByLabel("Server n1")).toHaveValue("etcd-frankfurt-1");
-  const refused = /the title “t+…”, the end “soon”, the label of n1 “etcd-frankfurt-1”/;
+  await expect(page.getByLabel("Server n1")).toHaveValue("n2");
+  const refused = /the title “t+…”, the end “soon”, the label of n1 “n2”/;
   await expect(page.getByRole("region", { name: "Share your story" }).getByRole("alert")).toContainText(refused);
   const asked = page.waitForEvent("dialog").then(async (question) => {
     await question.dismiss();
