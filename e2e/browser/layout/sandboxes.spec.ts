@@ -26,6 +26,8 @@ for (const [sandbox, limit, primary, settled] of [
     await page.setViewportSize({ width: 1366, height: 700 });
     await page.goto(`/?sandbox=${sandbox}&autoplay=1`);
     await expect(page.getByText(settled).first()).toBeVisible();
+    // The bar's parts load late, and they count too.
+    await expect(page.getByRole("slider", { name: "Playback position" })).toBeVisible();
     const count = await page
       .locator(CONTROLS)
       .filter({ visible: true })

@@ -37,7 +37,7 @@ type PlacedTools = Record<"row" | "menu", Tool[]>;
 export function placeTools(needs: ToolNeeds): PlacedTools {
   const { row, menu } = placeOwnTools(needs);
   if (!needs.hasIncidents) return { row, menu };
-  const hasRoom = needs.hasTerminals && (needs.hasOwnRow || needs.width >= THREE_FROM.stack);
+  const hasRoom = needs.hasTerminals && !needs.isPlain && (needs.hasOwnRow || needs.width >= THREE_FROM.stack);
   return hasRoom ? { row: [...row, "incidents"], menu } : { row, menu: ["incidents", ...menu] };
 }
 

@@ -117,6 +117,12 @@ it.each([
   [{ width: 1024 }, "crash pause stepThrough", "partition code"],
   [{ width: 688, isEmbed: true }, "crash", "pause partition stepThrough code"],
   [{ width: 820, hasOwnRow: true }, "crash pause partition stepThrough", "code"],
+  [{ width: 1366, hasLock: false, hasTerminals: true, hasIncidents: true }, "crash partition incidents", ""],
+  [
+    { width: 1366, hasLock: false, hasTerminals: true, hasIncidents: true, isPlain: true },
+    "crash",
+    "incidents partition",
+  ],
 ] as const)("the bar of %j has %s", (needs, row, menu) => {
   const placed = placeTools({ isStepping: false, hasLock: true, isEmbed: false, ...needs });
   expect([placed.row.join(" "), placed.menu.join(" ")]).toEqual([row, menu]);
