@@ -3,9 +3,9 @@ import { sum } from "d3-array";
 import type { Both } from "../../../engine/index.ts";
 import type { TimeAxis } from "../../shared/draw/lanes.ts";
 import { circle, path, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
-import { drawLane, drawTicks } from "../export/draw/lanes.ts";
-import type { DrawStyle } from "../export/draw/style.ts";
-import { text } from "../export/draw/text.ts";
+import { drawLane, drawTicks } from "../../views/image/lanes.ts";
+import type { DrawStyle } from "../../views/image/style.ts";
+import { text } from "../../views/image/text.ts";
 import type { ForkedLane } from "./forked-lanes.ts";
 
 const TICKS_HEIGHT = 28;

@@ -5,7 +5,7 @@ import type { OutgoingRun } from "../../playback/outgoing.ts";
 import { paintImage } from "./image.ts";
 import { captureSpan } from "./capture.ts";
 import { framesOf, type LazyFrame, VIDEO_FRAMES_A_SECOND } from "./clip.ts";
-import type { Appearance } from "./draw/style.ts";
+import type { Appearance } from "../../views/image/style.ts";
 import { GIF_FRAMES_A_SECOND, gifOf } from "./gif.ts";
 
 const WIDTHS = { gif: 800, webm: 1_280, mp4: 1_920 };

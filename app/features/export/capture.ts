@@ -5,7 +5,7 @@ import { loadLang } from "../../i18n/language.ts";
 import type { OutgoingRun } from "../../playback/outgoing.ts";
 import { imageBlob } from "./image.ts";
 import { type Clip, clipOf, imageAt, labelled, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
-import type { Appearance } from "./draw/style.ts";
+import type { Appearance } from "../../views/image/style.ts";
 import type { ShownHead } from "../../views/picture/shown-head.ts";
 import { runTitle } from "../../views/run-title.ts";
 

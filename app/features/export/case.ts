@@ -3,9 +3,9 @@ import type { CaseOutcome } from "../../../engine/api/catalogue.ts";
 import { linearAxis } from "../../shared/draw/lanes.ts";
 import type { Rect, Shapes } from "../../shared/draw/svg.ts";
 import { lanesOf } from "../../views/stage/timeline/lanes.ts";
-import { drawFrame, type FrameText, WIDE } from "./draw/frame.ts";
-import { drawLanes, drawTicks } from "./draw/lanes.ts";
-import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "./draw/style.ts";
+import { drawFrame, type FrameText, WIDE } from "../../views/image/frame.ts";
+import { drawLanes, drawTicks } from "../../views/image/lanes.ts";
+import { type Appearance, type DrawStyle, drawStyleOf, svgDocument } from "../../views/image/style.ts";
 
 type Run = Pick<CaseOutcome, "account" | "endsAt">;
 

@@ -16,7 +16,7 @@ import type { Compute, StoryBundle } from "../../playback/playback.ts";
 import type { LinkResult } from "../../shared/link/link.ts";
 import { replayOf as storedReplayOf } from "../../../scripts/test/replays.ts";
 import { type Clip, clipOf, framesOf, imageAt, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
-import { NARROW } from "./draw/frame.ts";
+import { NARROW } from "../../views/image/frame.ts";
 import { runTitle } from "../../views/run-title.ts";
 
 const engine = inPageCoordinator();

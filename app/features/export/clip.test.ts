@@ -8,7 +8,7 @@ import { MEMBER_RESTART } from "../../../engine/story/scripts/etcd/member-restar
 import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";
 import { loadLang } from "../../i18n/language.ts";
 import { type Clip, clipOf, imageAt, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
-import { NARROW, WIDE } from "./draw/frame.ts";
+import { NARROW, WIDE } from "../../views/image/frame.ts";
 import { drawMoment, drawPosters, posterPaths, type PosterSubject } from "./posters.ts";
 
 const LIGHT = { lang: "en", theme: "light" } as const;

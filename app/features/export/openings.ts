@@ -6,8 +6,8 @@ import { replayedScene } from "../../views/picture/by-system.ts";
 import type { Clip } from "./clip.ts";
 import { paintFaces } from "./draw/stack/paint.ts";
 import { stillFaces } from "./draw/stack/picture.ts";
-import { type Appearance, drawStyleOf, svgDocument } from "./draw/style.ts";
-import { IMAGE_RULER } from "./draw/text.ts";
+import { type Appearance, drawStyleOf, svgDocument } from "../../views/image/style.ts";
+import { IMAGE_RULER } from "../../views/image/text.ts";
 import { withSharedStyles } from "./shared-styles.ts";
 
 type RoomName = keyof typeof OPENING_ROOMS;

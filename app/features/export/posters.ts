@@ -6,8 +6,8 @@ import type { Lang } from "../../i18n/lang.ts";
 import { posterPath } from "../../shared/url/opening.ts";
 import { caseImage } from "./case.ts";
 import { clipOf, imageAt, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
-import { type FrameText, type ImageFrame, NARROW, WIDE } from "./draw/frame.ts";
-import type { Appearance } from "./draw/style.ts";
+import { type FrameText, type ImageFrame, NARROW, WIDE } from "../../views/image/frame.ts";
+import type { Appearance } from "../../views/image/style.ts";
 import { withSharedStyles } from "./shared-styles.ts";
 
 interface CasePoster extends Pick<CaseOutcome, "account" | "endsAt" | "opening"> {

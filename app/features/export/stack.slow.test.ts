@@ -18,8 +18,8 @@ import { fencingMatters } from "../../views/picture/scene/resource.ts";
 import { describeStack, playTranscript, ScriptedRun, TRANSCRIPTS } from "../../views/picture/testing.ts";
 import { drawnSystemOf } from "../../views/picture/by-system.ts";
 import { framesOf, imageAt, lacksHops, uncaptionedClip, STILL_SECONDS } from "./clip.ts";
-import { type ImageFrame, NARROW } from "./draw/frame.ts";
-import type { Appearance } from "./draw/style.ts";
+import { type ImageFrame, NARROW } from "../../views/image/frame.ts";
+import type { Appearance } from "../../views/image/style.ts";
 
 await Promise.all([loadLang("en"), loadLang("zh-CN")]);
 

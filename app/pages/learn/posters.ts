@@ -2,7 +2,7 @@
 import { present } from "../../../engine/index.ts";
 import { ESSENTIALS, type RunOutcome } from "../../../engine/api/catalogue.ts";
 import { clipOf } from "../../features/export/clip.ts";
-import { WIDE } from "../../features/export/draw/frame.ts";
+import { WIDE } from "../../views/image/frame.ts";
 import { drawOpenings } from "../../features/export/openings.ts";
 import { POSTER_SUBJECTS_PATH, drawMoment, drawPosters, type PosterSubject } from "../../features/export/posters.ts";
 import { playerFileOf } from "../../shared/player/files.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { pictureOf } from "./pictures.ts";
 import { STATES } from "../../fixtures/states.ts";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf } from "../../../app/i18n/language.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import { tokenContents } from "../../../app/views/picture/scene/token-content.ts";

@@ -1,7 +1,7 @@
 /** Every text of the whole stack's picture and headline fits: in each hard state, window, language and font. */
 import { describe, expect, it, vi } from "vitest";
 import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { placeIn } from "../../../app/pages/home/still/room.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";

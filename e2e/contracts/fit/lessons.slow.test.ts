@@ -1,7 +1,7 @@
 /** The lessons in the picture: each still shows what its caption names, and its texts fit every room. */
 import { describe, expect, it } from "vitest";
 import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { tokenFaces } from "../../../app/views/picture/faces/token.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";

@@ -1,7 +1,7 @@
 /** The lessons with a record or with statements: the exported still of each scene shows what its caption names. */
 import { describe, expect, it } from "vitest";
 import { clipOf, imageAt } from "../../../app/features/export/clip.ts";
-import { NARROW, WIDE } from "../../../app/features/export/draw/frame.ts";
+import { NARROW, WIDE } from "../../../app/views/image/frame.ts";
 import { loadLang } from "../../../app/i18n/language.ts";
 import { NARRATED_STORIES } from "../../../engine/story/catalog.ts";
 import { Explorer } from "../narration/explore.ts";

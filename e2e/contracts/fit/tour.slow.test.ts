@@ -1,7 +1,7 @@
 /** The first lesson shows no part before the scene that explains it, at any moment of its playback. */
 import { describe, expect, it } from "vitest";
 import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { marksIn } from "../../../app/views/picture/marks/face-tree.ts";
 import { replayedScene } from "../../../app/views/picture/by-system.ts";

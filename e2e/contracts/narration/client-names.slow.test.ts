@@ -1,7 +1,7 @@
 /** A numbered client is called by its letter. Its id may appear only in the data that it has written. */
 import { expect, it } from "vitest";
 import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import type { Mirror } from "../../../app/shared/view/mirror.ts";
 import { watchRows } from "../../../app/views/live/store/rows.ts";

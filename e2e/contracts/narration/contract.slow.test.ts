@@ -7,7 +7,7 @@ import { memberModel } from "../../../app/views/stage/cluster/model.ts";
 import { isDeepStrictEqual } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { clipOf, imageAt, uncaptionedClip, STILL_SECONDS } from "../../../app/features/export/clip.ts";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import type { Lang } from "../../../app/i18n/lang.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { rowsOf, standsForClient } from "../../../app/shared/view/lock-facts.ts";

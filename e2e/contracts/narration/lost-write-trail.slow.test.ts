@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { IMAGE_RULER } from "../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf } from "../../../app/i18n/language.ts";
 import { trailOf } from "../../../app/views/picture/scene/trail-model.ts";
 import { ScriptedRun } from "../../../app/views/picture/testing.ts";

@@ -1,8 +1,8 @@
 /** A lock client's card, for the images that do not show the whole stack. */
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { centreOf } from "../../../views/picture/marks/geometry.ts";
-import { type DrawStyle, HATCHING } from "./style.ts";
-import { text, twoLines } from "./text.ts";
+import { type DrawStyle, HATCHING } from "../../../views/image/style.ts";
+import { text, twoLines } from "../../../views/image/text.ts";
 
 export interface CardFrame {
   /** Whether the client's claim to the lock is true. Undefined if it makes no claim. */

@@ -2,7 +2,7 @@
 import type { PartLabels, RecordField } from "../../../../engine/api/replay.ts";
 import { type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import type { ReplayFrame } from "../../../views/story/stage/server-state.ts";
-import type { DrawStyle } from "./style.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
 
 export interface StageFrame extends ReplayFrame {
   /** One of `highlightsOf(replay)`. */

@@ -3,8 +3,8 @@ import { circle, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
 import { hasCrown, type MemberLook, type MemberModel } from "../../../views/stage/cluster/model.ts";
 import type { Point } from "../../../views/picture/marks/geometry.ts";
 import { glyph } from "./parts.ts";
-import type { DrawStyle } from "./style.ts";
-import { text, widthOf } from "./text.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
+import { text, widthOf } from "../../../views/image/text.ts";
 
 interface MemberColors {
   readonly edge: string;

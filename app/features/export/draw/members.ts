@@ -8,12 +8,12 @@ import { insideModel, isSettled, type PartModel } from "../../../views/stage/mem
 import { transcriptModel } from "../../../views/story/stage/members/transcript.ts";
 import { busiestAt, replayFacts, rowOf } from "../../../views/story/stage/members/model.ts";
 import { clientTraffic, type Wire, wiresOf } from "../../../views/story/stage/members/wires.ts";
-import type { ImageFrame } from "./frame.ts";
+import type { ImageFrame } from "../../../views/image/frame.ts";
 import type { StageFrame } from "./highlight.ts";
 import { drawCrown, drawTerm, memberColors } from "./member-look.ts";
 import { drawServerRow } from "./server-row.ts";
-import type { DrawStyle } from "./style.ts";
-import { text, twoLines, widthOf } from "./text.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
+import { text, twoLines, widthOf } from "../../../views/image/text.ts";
 
 const GAP = 46;
 const PADDING = 7;

@@ -4,10 +4,10 @@ import type { Shapes } from "../../../shared/draw/svg.ts";
 import type { Box } from "../../../views/picture/marks/geometry.ts";
 import { blend, CARD_EDGE, type Mark, plate, type PlateLook } from "../../../views/picture/marks/marks.ts";
 import { placeIn, words } from "../../../views/picture/marks/pieces.ts";
-import type { ImageFrame } from "./frame.ts";
+import type { ImageFrame } from "../../../views/image/frame.ts";
 import { paintFaces } from "./stack/paint.ts";
-import type { DrawStyle } from "./style.ts";
-import { IMAGE_RULER } from "./text.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
+import { IMAGE_RULER } from "../../../views/image/text.ts";
 
 /** The part of the width that the questions take. */
 const QUESTION_SHARE = 0.4;

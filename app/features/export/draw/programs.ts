@@ -24,8 +24,8 @@ import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { type ClientNotes, drawNotes, drawRecord, linesOf } from "./record.ts";
 import { placesOfDetails } from "./record-layout.ts";
 import { drawServerRow } from "./server-row.ts";
-import type { DrawStyle } from "./style.ts";
-import { text } from "./text.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
+import { text } from "../../../views/image/text.ts";
 
 const FACTS_HEIGHT = 44;
 /** Below this width the cards are stacked, and the strip of facts has room for two things. */

@@ -1,7 +1,7 @@
 /** Places two clients, their notes and the lock's record in an exported image. */
 import type { Rect } from "../../../shared/draw/svg.ts";
 import { type RecordMoment, recordModelAt } from "../../../views/story/stage/record/record-model.ts";
-import type { ImageFrame } from "./frame.ts";
+import type { ImageFrame } from "../../../views/image/frame.ts";
 import { linesOf } from "./record.ts";
 
 export interface DetailPlaces {

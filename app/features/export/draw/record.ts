@@ -3,8 +3,8 @@ import type { RecordField } from "../../../../engine/api/replay.ts";
 import { type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
 import type { ExchangeText } from "../../../views/story/stage/record/client-notes.ts";
 import type { RecordCell, RecordModel, RecordRow } from "../../../views/story/stage/record/record-model.ts";
-import type { DrawStyle } from "./style.ts";
-import { text, type TextStyle, widthOf } from "./text.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
+import { text, type TextStyle, widthOf } from "../../../views/image/text.ts";
 
 const INSET = 9;
 const SIZE = 13;

@@ -6,8 +6,8 @@ import { type Rect, rect, type Shapes, stroke, tag } from "../../../shared/draw/
 import { closeUpMember } from "../../../views/story/stage/server-state.ts";
 import { drawHighlight, type StageFrame } from "./highlight.ts";
 import { drawCrown, drawTerm, memberColors } from "./member-look.ts";
-import type { DrawStyle } from "./style.ts";
-import { IMAGE_RULER, text } from "./text.ts";
+import type { DrawStyle } from "../../../views/image/style.ts";
+import { IMAGE_RULER, text } from "../../../views/image/text.ts";
 
 /** A name or a label shrinks to this type before it takes a shorter wording. */
 const SMALLEST = { size: 11, weight: 700 } as const;

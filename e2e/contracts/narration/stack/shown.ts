@@ -1,5 +1,5 @@
 /** What the whole stack's picture shows at one moment, from the scene that the page and the export both draw. */
-import { IMAGE_RULER } from "../../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../../app/views/image/text.ts";
 import { languageOf } from "../../../../app/i18n/language.ts";
 import type { Mirror } from "../../../../app/shared/view/mirror.ts";
 import type { Chain } from "../../../../app/views/picture/model/chain.ts";

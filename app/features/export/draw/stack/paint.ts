@@ -30,8 +30,8 @@ import {
   type TextMark,
 } from "../../../../views/picture/marks/marks.ts";
 import { glyph, ROUND } from "../parts.ts";
-import type { DrawStyle } from "../style.ts";
-import { BASELINE, MONO_FAMILIES } from "../text.ts";
+import type { DrawStyle } from "../../../../views/image/style.ts";
+import { BASELINE, MONO_FAMILIES } from "../../../../views/image/text.ts";
 
 type Colors = (paint: Paint) => string;
 

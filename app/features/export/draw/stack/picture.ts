@@ -14,9 +14,9 @@ import type { Head } from "../../../../views/picture/shown-head.ts";
 import { stillList, stillScreen } from "../../../../views/picture/layouts/terminals/still.ts";
 import { replayedScene } from "../../../../views/picture/by-system.ts";
 import { stackHead } from "../../headline.ts";
-import type { ImageFrame } from "../frame.ts";
-import type { DrawStyle } from "../style.ts";
-import { IMAGE_RULER } from "../text.ts";
+import type { ImageFrame } from "../../../../views/image/frame.ts";
+import type { DrawStyle } from "../../../../views/image/style.ts";
+import { IMAGE_RULER } from "../../../../views/image/text.ts";
 import { paintFaces } from "./paint.ts";
 
 /** A wide image is laid out at 1040 by 546. A narrow one is scaled down further, until its least height fits. */

@@ -1,5 +1,5 @@
 /** Everything that Raft's own picture says at one moment, and whether it is true. */
-import { IMAGE_RULER } from "../../../../../app/features/export/draw/text.ts";
+import { IMAGE_RULER } from "../../../../../app/views/image/text.ts";
 import { languageOf } from "../../../../../app/i18n/language.ts";
 import type { Mirror } from "../../../../../app/shared/view/mirror.ts";
 import { headText } from "../../../../../app/views/live/stack/frame/head-text.ts";

@@ -1,5 +1,5 @@
 /** The frame of every exported image: title, caption and the Lockstep name. */
-import { type Rect, path, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { type Rect, path, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { type DrawStyle, svgDocument } from "./style.ts";
 import { text, type TextStyle, twoLines, widthOf, wrap } from "./text.ts";
 

@@ -1,11 +1,11 @@
 /** The language and colours of an exported image. The colours are the page's CSS tokens, converted to RGB. */
-import type { Localized } from "../../../../engine/api/replay.ts";
-import type { Lang } from "../../../i18n/lang.ts";
-import { localize, oneLine } from "../../../i18n/messages.ts";
-import { STORY_MESSAGES } from "../../../views/stage/words/messages.ts";
-import type { StoryStrings } from "../../../views/stage/words/strings.ts";
-import { COLOR_TOKENS, type ColorToken } from "../../../shared/styles/color-tokens.ts";
-import { escapeXml, path, rect, type Shapes, stroke, tag } from "../../../shared/draw/svg.ts";
+import type { Localized } from "../../../engine/api/replay.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { localize, oneLine } from "../../i18n/messages.ts";
+import { STORY_MESSAGES } from "../stage/words/messages.ts";
+import type { StoryStrings } from "../stage/words/strings.ts";
+import { COLOR_TOKENS, type ColorToken } from "../../shared/styles/color-tokens.ts";
+import { escapeXml, path, rect, type Shapes, stroke, tag } from "../../shared/draw/svg.ts";
 import { rgbOf } from "./colors.ts";
 
 export interface Appearance {

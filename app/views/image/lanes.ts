@@ -1,8 +1,8 @@
 import { ticks } from "d3-array";
-import { SECOND } from "../../../../engine/index.ts";
-import { BAND_LOOKS, type BandLook } from "../../../shared/draw/band-kinds.ts";
-import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../../../shared/draw/lanes.ts";
-import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../../shared/draw/svg.ts";
+import { SECOND } from "../../../engine/index.ts";
+import { BAND_LOOKS, type BandLook } from "../../shared/draw/band-kinds.ts";
+import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../../shared/draw/lanes.ts";
+import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
 import { text, widthOf } from "./text.ts";
 

@@ -1,8 +1,8 @@
 /** Computes a CSS colour as the page would. Slide programs and resvg know neither variables nor `color-mix`. */
 import { convertOklabToRgb, serializeHex } from "culori/fn";
-import { present } from "../../../../engine/index.ts";
-import { termHue } from "../../../shared/draw/term-hue.ts";
-import tokens from "../../../shared/styles/tokens.css?raw";
+import { present } from "../../../engine/index.ts";
+import { termHue } from "../../shared/draw/term-hue.ts";
+import tokens from "../../shared/styles/tokens.css?raw";
 
 type Theme = "light" | "dark";
 type Oklab = readonly [l: number, a: number, b: number];

@@ -1,6 +1,6 @@
 /** Fits SVG text into a width. The viewer's font cannot be measured, so widths are estimated for a wide one. */
-import { escapeXml, tag } from "../../../shared/draw/svg.ts";
-import { Ruler } from "../../../views/picture/marks/text-fit.ts";
+import { escapeXml, tag } from "../../shared/draw/svg.ts";
+import { Ruler } from "../picture/marks/text-fit.ts";
 
 export interface TextStyle {
   readonly size: number;
