@@ -22,11 +22,7 @@ export const enRest = {
   "field.hintIndex": "Hint index",
   "field.part": "Part",
 
-  "note.disk-slow": "The disk of {process} is slow: each write takes up to {ms} ms.",
-  "note.disk-changed": "The disk of {process} is fast: a write takes up to {ms} ms.",
   "note.disk-waits": "{process} waits {ms} ms for its disk.",
-  "note.link-slow": "The link from {from} to {to} is slow: a message takes up to {ms} ms.",
-  "note.link-lossy": "The link from {from} to {to} loses up to {percent}% of its messages.",
   "note.link-changed": "A message from {from} to {to} takes up to {ms} ms.",
   "fault.disk-slow": "slow disk",
   "fault.disk-changed": "fast disk",

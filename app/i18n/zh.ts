@@ -61,11 +61,7 @@ const zhRaft = {
   "log.kind.no-op": "新领导者的空条目",
   "log.kind.config": "成员变更 {label}",
 
-  "note.disk-slow": "{process} 的磁盘变慢了：每次写入最多需要 {ms} 毫秒。",
-  "note.disk-changed": "{process} 的磁盘速度正常：一次写入最多需要 {ms} 毫秒。",
   "note.disk-waits": "{process} 要等磁盘 {ms} 毫秒。",
-  "note.link-slow": "从 {from} 到 {to} 的链路变慢了：一条消息最多需要 {ms} 毫秒。",
-  "note.link-lossy": "从 {from} 到 {to} 的链路最多丢失 {percent}% 的消息。",
   "note.link-changed": "从 {from} 到 {to} 的消息最多需要 {ms} 毫秒。",
   "fault.disk-slow": "磁盘变慢",
   "fault.disk-changed": "磁盘恢复",

@@ -39,7 +39,7 @@ export async function bundleOfRun(
 ): Promise<LinkResult<StoryBundle>> {
   const story = withTimes(given);
   if (story.end <= story.start) return refuse({ why: "not-valid", path: "at", expected: "> 0" });
-  const views = ["lock", "servers", ...pictureViews(given.spec)];
+  const views = ["lock", "servers", ...pictureViews(given.spec), "figure"];
   const caption = story.captions?.findIndex(({ show = "lock" }) => !views.includes(show)) ?? -1;
   if (caption >= 0 || !views.includes(story.show ?? "lock"))
     return refuse({
@@ -50,7 +50,8 @@ export async function bundleOfRun(
   try {
     const isApproximate = "version" in given && (await needsApproximateReplay(given, compute));
     const run = isApproximate ? await rerun(given, compute) : given;
-    const plot = recordedPlot(run, story);
+    // The commands of a comparison cannot be repeated by their times either.
+    const plot = recordedPlot(run, isApproximate ? { ...story, compared: undefined } : story);
     const replay = await compute((engine) => engine.recordReplay(plot, [], onProgress));
     for (const [i, { highlight, show = story.show }] of (story.captions ?? []).entries()) {
       const allowed = highlightsOf(replay, show);

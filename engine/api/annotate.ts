@@ -1,6 +1,6 @@
 /** Engine entry point for turning a recorded run into a story. It includes no simulator code. */
 export * from "../story/annotation.ts";
-export { fromFirstFault } from "../story/first-fault.ts";
+export { fromFirstFault, isFaultCommand } from "../story/first-fault.ts";
 export * from "../story/labels.ts";
 export { type NotableEvent, notableEvents, RANKS } from "../story/notable.ts";
 export { ownStory } from "../story/own-story.ts";

@@ -9,4 +9,5 @@ export {
   startOf,
   TUNED_TIMERS,
 } from "../incidents/incident.ts";
+export { type Side, sideOf } from "../incidents/side.ts";
 export { HARMS, hasHappened, hasHelped } from "../incidents/verdict.ts";

@@ -1,10 +1,8 @@
 /** Stages an incident as two runs of ordinary commands, and measures what a staged run costs. */
 import { type Micros, SECOND } from "../base/units.ts";
 import type { RunConfig, RunSpec } from "../run/config.ts";
-import { RunExecution } from "../run/execution.ts";
-import { NO_LIMIT } from "../run/position.ts";
+import { recordAccount } from "../run/record-account.ts";
 import type { SystemRegistry } from "../run/registry.ts";
-import { accountIn } from "../systems/all/account.ts";
 import { timingOf } from "../systems/contract/config.ts";
 import { type Incident, incidentIn, lockOutcome } from "../trace/incident.ts";
 import { clustersFor, fitsOwnCluster } from "./clusters.ts";
@@ -50,11 +48,8 @@ export function stageIncident(registry: SystemRegistry, id: IncidentId, { seed, 
 
 /** Everything from the first fault on counts. `lock` is about the client that held it at that fault. */
 export function costOfStaged(registry: SystemRegistry, spec: RunSpec, run: StagedRun): Incident {
-  const { config, commands, until, n } = run;
-  const live = new RunExecution({ ...spec, config }, null, registry, { hashes: false, isComplete: true });
-  while (live.replayOne(commands, { n, at: until, commands: NO_LIMIT }));
-  live.fold.settle(until, live.sim.n, live.checks.violation);
-  const { account } = accountIn(live.fold.keyframe());
+  const { config, commands, until } = run;
+  const { account } = recordAccount(registry, { spec: { ...spec, config }, commands }, until);
   const whole = { from: startOf(run), to: until };
   // The holder may go down with the first fault, so it is looked up just before.
   const lock = lockOutcome(account, [{ ...whole, from: whole.from - 1 }], until, until);

@@ -18,7 +18,7 @@ const ROUTINE: ReadonlySet<Command["type"]> = new Set([
   "skip",
 ]);
 
-function isFault(command: Command): boolean {
+export function isFaultCommand(command: Command): boolean {
   return command.type === "outside"
     ? ["delay", "drop-reply", "delay-reply", "isolate"].includes(command.input.do)
     : !ROUTINE.has(command.type);
@@ -26,7 +26,7 @@ function isFault(command: Command): boolean {
 
 /** The run's own annotation, or else one that starts just before its first fault. */
 export function fromFirstFault(run: AnnotatedRun): Annotation {
-  const fault = run.commands.find(({ at, command }) => at <= run.at && isFault(command));
+  const fault = run.commands.find(({ at, command }) => at <= run.at && isFaultCommand(command));
   if (run.story !== undefined || fault === undefined) return run.story ?? {};
   const onClock = (at: Micros): number => Math.max(0, (at - inMicros(withTimes(run).origin)) / SECOND);
   return { start: onClock(fault.at - LEAD_IN), poster: onClock(fault.at) };

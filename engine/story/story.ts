@@ -39,8 +39,16 @@ export interface Plot {
   readonly unlistedWrites?: readonly string[] | undefined;
   /** The replay records every message, note and vote. */
   readonly hasProtocol?: true;
+  /** The replay records what a scene with `isFigure` needs. */
+  readonly figure?: { readonly compared?: ComparedPlot | undefined } | undefined;
   /** For a user's own run: its commands, and the story time from which its replay is recorded. */
   readonly recorded?: { readonly commands: readonly Recorded[]; readonly from: Micros } | undefined;
+}
+
+/** The run that stands below the story's own in its figure. */
+export interface ComparedPlot extends Pick<Plot, "spec" | "startsAt"> {
+  readonly name: string;
+  readonly commands: readonly Recorded[];
 }
 
 export interface Story extends Plot {
@@ -216,6 +224,8 @@ export interface StoryScene {
   readonly hurriesOn?: true;
   /** `servers` stands for the picture, or for the close-up of a lock that has none. See `in-picture.ts`. */
   readonly show: "lock" | "servers" | "stack";
+  /** The incident's figure takes the stage. The plot needs `figure`. An aside goes back to what `show` names. */
+  readonly isFigure?: true;
   /**
    * The parts of the picture that the story has yet to introduce.
    * - `lock` and `keys`: the clients and the store of the unfolded picture.
@@ -259,7 +269,7 @@ export interface StoryScene {
 export type Edge = "start" | "end";
 
 /** An unnumbered scene that shows the story's title. */
-export interface EdgeScene extends Pick<StoryScene, "show" | "focus" | "hurriesOn" | "pace"> {
+export interface EdgeScene extends Pick<StoryScene, "show" | "isFigure" | "focus" | "hurriesOn" | "pace"> {
   /** In seconds. */
   readonly at: number;
   readonly moment: SceneMoment;
@@ -268,7 +278,7 @@ export interface EdgeScene extends Pick<StoryScene, "show" | "focus" | "hurriesO
 /** What a scene asks of the picture. */
 export type PictureHints = Pick<
   StoryScene,
-  "hides" | "names" | "showsEveryWrite" | "dimsRaft" | "focus" | "storeOf" | "field"
+  "isFigure" | "hides" | "names" | "showsEveryWrite" | "dimsRaft" | "focus" | "storeOf" | "field"
 >;
 
 export interface SceneMoment {
@@ -324,8 +334,8 @@ export type ScriptedStory = Story & { readonly script: StoryScript };
 
 /** The fields that decide a replay, without those that a story adds. */
 export function barePlot(plot: Plot): Plot {
-  const { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, recorded } = plot;
-  return { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, recorded };
+  const { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, figure, recorded } = plot;
+  return { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, figure, recorded };
 }
 
 export function plotOf(story: Story, branch = ""): Plot {

@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../bus/command.ts";
 import type { Account } from "./account.ts";
-import { COSTS_KEPT, type LeaderChange, type Stall } from "./cost.ts";
+import { COSTS_KEPT, type EndedWrite, type LeaderChange, type Stall } from "./cost.ts";
 import { causeAt, type ElectionCause, type Obstacle, type ObstacleKind } from "./election-cause.ts";
 import { covers, type Interval, type SpanKind } from "./spans.ts";
 
@@ -23,7 +23,7 @@ export interface Incident extends Interval {
   readonly stalls: readonly Stall[];
   /** Their total length so far. */
   readonly stalledFor: Micros;
-  /** The writes that were sent and have failed, and how many of those were applied all the same. */
+  /** The writes that have failed, and how many of those were applied all the same. */
   readonly failed: number;
   readonly applied: number;
   /** Whether a write that a stall held up has succeeded. Without one, the absence of failures says nothing. */
@@ -84,14 +84,17 @@ export function incidentAt(account: Account, at: Micros): Incident | null {
   return span && incidentIn(account, span, at);
 }
 
+/** Whether the write's fate says something about the servers. Outside a stall, one that reached no member had a wrong address. */
+export function isCounted({ member, isRefused, askedAt }: EndedWrite, stalls: readonly Interval[]): boolean {
+  return !isRefused && (member !== null || stalls.some((stall) => covers(stall, askedAt)));
+}
+
 /** What a span of time has cost, as it stands at that time. */
 export function incidentIn(account: Account, span: Interval, at: Micros): Incident {
   const { cost } = account;
   const isWithin = (time: Micros): boolean => span.from <= time && time <= Math.min(at, span.to ?? at);
   const stalls = cost.stalls.filter(({ from }) => isWithin(from));
-  const ended = cost.writes.filter(
-    (write) => span.from <= write.at && write.at <= at && write.member !== null && !write.isRefused,
-  );
+  const ended = cost.writes.filter((write) => span.from <= write.at && write.at <= at && isCounted(write, cost.stalls));
   const failed = ended.filter(({ fate, askedAt }) => fate !== "succeeded" && askedAt <= (span.to ?? at));
   const succeeded = ended.filter(({ fate, askedAt }) => fate === "succeeded" && isWithin(askedAt));
   const leaderChanges = cost.leaderChanges.filter((change) => isWithin(change.at));

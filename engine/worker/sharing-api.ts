@@ -2,6 +2,7 @@
 import { hasSecrets, prepareRun } from "../mask/prepare.ts";
 import { markMessages } from "../run/marks.ts";
 import { divergesOnThisRuntime } from "../run/other-runtime.ts";
+import { recordAccount } from "../run/record-account.ts";
 import type { SystemRegistry } from "../run/registry.ts";
 import { rerunCommands } from "../run/rerun.ts";
 import { replayOf } from "../story/excerpt.ts";
@@ -17,6 +18,7 @@ export function createSharingApi(registry: SystemRegistry): SharingApi {
     hasSecrets: async (run) => hasSecrets(registry, run),
     divergesOnThisRuntime: async (run) => divergesOnThisRuntime(registry, run),
     rerunCommands: async (request) => rerunCommands(registry, request),
+    recordAccount: async (run, until) => recordAccount(registry, run, until),
     recordExcerpt: async (run, excerpt) => replayOf(registry, run, excerpt),
     async recordReplay(plot, userActions, onProgress) {
       // Firefox holds back the messages of a transferred port until the worker has yielded to its event loop.

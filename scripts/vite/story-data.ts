@@ -50,6 +50,7 @@ export const LAYER_VIEWS: Readonly<Record<Layers, string>> = {
   drawing: "app/views/story/stage/drawing.tsx",
   members: "app/views/story/stage/members/story-members.tsx",
   outcomes: "app/views/story/stage/outcomes.tsx",
+  figure: "app/views/story/stage/story-figure.tsx",
   etcd: "app/views/story/stage/stack/story-etcd.tsx",
   tour: "app/views/story/stage/stack/story-tour.tsx",
   redis: "app/views/story/stage/stack/story-redis.tsx",

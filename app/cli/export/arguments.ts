@@ -27,6 +27,7 @@ For a file:
   --lang L         en or zh-CN (default: en)
 
 For images and animations:
+  --figure         instead of one moment, the whole incident as a figure (only SVG and PNG)
   --at MOMENT      the moment of a still image (default: a story's poster, a run's end)
   --from MOMENT    the start of an animation (default: start)
   --to MOMENT      its end (default: verdict)
@@ -45,10 +46,12 @@ A MOMENT is a time in seconds, start, poster, scene:N (or step:N) or verdict.
 Examples:
   ${command} outage.lockstep.json outage.html
   ${command} crash-the-leader vote.gif --from scene:3 --to scene:4
+  ${command} outage.lockstep.json postmortem.png --figure
   ${command} figure-8 outage.lockstep.json docs/lockstep/`;
 
 const TEXT = { type: "string" } as const;
 const OPTIONS = {
+  figure: { type: "boolean" },
   at: TEXT,
   from: TEXT,
   to: TEXT,
@@ -77,7 +80,7 @@ const OUTPUT_FLAGS = [
   "output-dir",
 ];
 
-const STILL = ["lang", "at", "width", "theme"];
+const STILL = ["lang", "figure", "at", "width", "theme"];
 const ANIMATION = ["lang", "from", "to", "seconds", "width", "theme"];
 const ALLOWED = {
   ".html": ["lang"],
@@ -121,6 +124,8 @@ export function parseRequest(args: string[], command: string) {
     throw new Error(`${out} takes one SOURCE, but ${sources.length} were given. For several, name a folder: DIR/.`);
   const lang = oneOf("--lang", values.lang?.replace(/^zh$/, "zh-CN") ?? "en", ["en", "zh-CN"]);
   if (kind === ".html") return { kind, source, ...secrets, out, lang };
+  if (values.figure && values.at !== undefined)
+    throw new Error("--at does not apply to --figure, which shows the whole incident.");
   return {
     kind,
     source,
@@ -128,6 +133,7 @@ export function parseRequest(args: string[], command: string) {
     out,
     lang,
     still: kind === ".svg" || kind === ".png",
+    ...(values.figure && { isFigure: true }),
     from: values.from,
     to: values.at ?? values.to,
     seconds: within("--seconds", values.seconds, 0.2, 120),

@@ -26,6 +26,8 @@ describe("the arguments", () => {
     ["a b c.svg", /c\.svg takes one SOURCE, but 2/],
     ["a b.gif --at 1", /--at does not apply to \.gif/],
     ["a kit/ --lang en", /--lang does not apply to a kit/],
+    ["a b.gif --figure", /--figure does not apply to \.gif/],
+    ["a b.png --figure --at 1", /--at does not apply to --figure/],
     ["a b.gif --seconds 0", /--seconds is "0"/],
     ["a b.svg --colour red", /--colour/],
   ])("reject %s", (line, message) => expect(() => parse(line)).toThrow(message));

@@ -5,6 +5,7 @@ import { framesOf, imageAt, lacksHops, STILL_SECONDS, VIDEO_FRAMES_A_SECOND } fr
 import { GIF_FRAMES_A_SECOND, gifOf } from "../../features/export/gif.ts";
 import { secondsOf } from "../../features/export/pacing.ts";
 import type { ImageRequest } from "./arguments.ts";
+import { figureSvg } from "./figure.ts";
 import { createRasterizer } from "./rasterizer.ts";
 import { find } from "./image-source.ts";
 
@@ -14,6 +15,11 @@ export type VideoEncoder = (video: {
   perSecond: number;
   width: number;
 }) => Promise<Uint8Array>;
+
+async function momentSvg(request: ImageRequest): Promise<string> {
+  const { clip, span } = await find({ ...request, seconds: STILL_SECONDS });
+  return imageAt(clip, span.to, request);
+}
 
 /** @param assets the folder with the rasterizer and its fonts */
 export async function renderImage(
@@ -27,12 +33,12 @@ export async function renderImage(
     throw new Error(
       `${request.out}: ${video === "mp4" ? "MP4" : "WebM"} needs a browser. Use the page's Share dialog, or npm run picture in a clone.`,
     );
-  const { clip, span } = await find({ ...request, seconds: still ? STILL_SECONDS : seconds });
   if (still) {
-    const svg = imageAt(clip, span.to, request);
+    const svg = await (request.isFigure ? figureSvg : momentSvg)(request);
     if (kind === ".png") return (await createRasterizer(assets, fonts, [svg])).png(svg, width);
     return svg.replace(/width="(\d+)" height="(\d+)"/, (_, w, h) => `width="${width}" height="${(width * h) / w}"`);
   }
+  const { clip, span } = await find(request);
   if (lacksHops(clip))
     process.stderr.write(
       `The run has more than ${HOPS_SPAN_MAX / SECOND} s or too many events, so its messages are not seen to travel. Choose less with --from and --to.\n`,

@@ -63,7 +63,7 @@ export type Source = StorySource | RunSource;
 export type AnySource = Source | SandboxSource | ChallengeSource;
 
 const SHOWN_LENGTH = 80;
-const compute: Compute = (task) => task(createSharingApi(ALL_SYSTEMS) as Required<Coordinator>);
+export const compute: Compute = (task) => task(createSharingApi(ALL_SYSTEMS) as Required<Coordinator>);
 
 /** Throws an error with a message for the user. */
 export async function readAnySource(given: string, prepare: PrepareRun = maskSecrets): Promise<AnySource> {

@@ -4,7 +4,7 @@ import type { Lang } from "../../i18n/lang.ts";
 import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { linkFragment, type SharedLink } from "../../playback/link.ts";
-import { momentOf, OutgoingRun, withMasks } from "../../playback/outgoing.ts";
+import { momentOf, OutgoingRun, type SharedRecording, withMasks } from "../../playback/outgoing.ts";
 import { holdMoment } from "../../playback/playback.ts";
 import { usePlayback, usePlaybackValue } from "../../playback/use.ts";
 import type { LinkProblem } from "../../shared/problem.ts";
@@ -19,6 +19,7 @@ import { EmbedDialog } from "./embed/dialog.tsx";
 import { EMBED_MESSAGES } from "./embed/messages.ts";
 import { ownFile } from "./embed/opening.ts";
 import { openingsOfRun } from "./embed/run-openings.ts";
+import { FigureSection } from "./figure.tsx";
 import { fileNameOf, isOwnStory, runFile } from "./files.ts";
 import { LessonLinks } from "./lesson-links.tsx";
 import { MESSAGES } from "./messages.ts";
@@ -32,8 +33,8 @@ interface Props {
   /** What the page has to say before anything is published. */
   readonly warning?: ReactNode;
   readonly onOpenFile: (file: File) => void;
-  /** Opens the run in the editor. */
-  readonly onAnnotate?: (() => void) | undefined;
+  /** Opens the run in the editor, or else the given one with its story. */
+  readonly onAnnotate?: ((run?: SharedRecording) => void) | undefined;
   /** Starts the story's talk. Only a page with scenes has it. */
   readonly onPresent?: (() => void) | undefined;
   readonly onClose: () => void;
@@ -147,9 +148,10 @@ function ShareRun({ what, editedSource, warning, onOpenFile, onAnnotate, onPrese
       {link?.includes("#") && isLocal(link) ? <p>{messages.local}</p> : null}
       <div>
         {!onPresent && <Button onClick={() => setEmbedding(true)}>{messages.embed}</Button>}{" "}
-        {onAnnotate && <Button onClick={onAnnotate}>{messages.annotate}</Button>}
+        {onAnnotate && <Button onClick={() => onAnnotate()}>{messages.annotate}</Button>}
         {isEmbedding ? embed(() => setEmbedding(false)) : null}
       </div>
+      <FigureSection run={run} onEdit={onAnnotate} />
       <Save {...{ run, hidesSecrets, gifRequests, onOpenFile }} />
     </Dialog>
   );

@@ -6,6 +6,7 @@ import { recordReplay } from "../../../engine/story/record-replay.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
 import { labPlot } from "../../../engine/story/scripts/locks/parts.ts";
 import { changeOfView, shownView, viewsOf } from "./caption-view.ts";
+import { subjectIn } from "./first-draft.ts";
 
 const SPECS = {
   raft: cluster(1, {}),
@@ -24,7 +25,9 @@ it.each([
   ["fair", ["lock", "stack", "clients"]],
   ["redlock", ["lock"]],
 ] as const)("the %s run offers the views %j", (name, views) => {
-  expect(viewsOf(replayOf(name), SPECS[name])).toEqual(views);
+  const replay = replayOf(name);
+  const subject = subjectIn({ spec: SPECS[name], startsAt: 0, steps: [], endsAt: 0.01 }, replay);
+  expect(viewsOf(replay, subject)).toEqual(views);
 });
 
 it.each([
@@ -46,6 +49,7 @@ it.each([
   ["keys", "clients", "keys"],
   ["logs", "clients", undefined],
   [undefined, "servers", undefined],
+  ["n2", "figure", undefined],
 ] as const)("the highlight %s, after a change to %s, is %s", (highlight, show, kept) => {
   expect(changeOfView(replayOf("fair"), { ...CAPTION, highlight }, show)).toStrictEqual({ show, highlight: kept });
 });

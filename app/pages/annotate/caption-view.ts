@@ -6,20 +6,21 @@ import {
   highlightsOf,
   pictureViews,
 } from "../../../engine/api/annotate.ts";
-import type { RunSpec } from "../../../engine/index.ts";
+import { faultsOf, type Subject } from "../../../engine/api/postmortem.ts";
 import type { Replay } from "../../../engine/api/replay.ts";
 import { canFold } from "../../views/picture/layouts/folded/rules.ts";
 
 type OfferedView = Exclude<CaptionView, "servers">;
 
 /** The run's default view comes first. */
-export function viewsOf(replay: Replay, spec: RunSpec): OfferedView[] {
+export function viewsOf(replay: Replay, subject: Subject): OfferedView[] {
   return [
     ...(replay.programs.length > 0 ? (["lock"] as const) : []),
     // The picture of a larger run stays unfolded, so that view would change nothing.
-    ...pictureViews(spec).filter(
+    ...pictureViews(subject.spec).filter(
       (view) => view !== "clients" || canFold({ clients: replay.programs.length, members: replay.servers.length }),
     ),
+    ...(faultsOf(subject).length > 0 ? (["figure"] as const) : []),
   ];
 }
 

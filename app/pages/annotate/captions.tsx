@@ -13,7 +13,7 @@ import { captionAt, type DraftCaption, withoutCaption, withTyped } from "./draft
 import { useEditor, useEditorState } from "./editor.ts";
 import { GrowingText, TimeField } from "./fields.tsx";
 import { useEditorStrings } from "./messages.ts";
-import { useFirstDraft, useSuggestions, useTimeText } from "./suggestions.ts";
+import { useFirstDraft, useSubject, useSuggestions, useTimeText } from "./suggestions.ts";
 
 /** @param children the state of the saved draft */
 export function Captions({ children }: { readonly children: ReactNode }) {
@@ -47,9 +47,9 @@ export function Captions({ children }: { readonly children: ReactNode }) {
       {children}
       <div className={css["list"]}>
         {isEmpty ? <p>{messages.none}</p> : null}
-        {isEmpty && firstDraft.length > 0 ? (
+        {isEmpty && firstDraft.captions.length > 0 ? (
           <Button look="solid" onClick={() => editor.addFirstDraft(firstDraft)}>
-            {messages.firstDraft(firstDraft.length)}
+            {messages.firstDraft(firstDraft.captions.length)}
           </Button>
         ) : null}
         <ol>
@@ -106,7 +106,7 @@ function CaptionFields({ caption, n, isPoster }: FieldsProps) {
     (replay.servers.some((server) => server.id === part)
       ? messages.server(nameIn(replay.account, part, "title"))
       : messages.client(part));
-  const views = viewsOf(replay, editor.state.playback.story.spec);
+  const views = viewsOf(replay, useSubject());
   const shown = shownView(caption, draft, views);
   const remove = (): void => {
     editor.edit(withoutCaption(draft, id));

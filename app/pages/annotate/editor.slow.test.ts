@@ -49,7 +49,7 @@ const scenesOf = ({ state }: Editor) =>
 describe("the editor", () => {
   it("adds a first draft in one undo step, with the poster on the caption that describes it", async () => {
     const editor = await open({ story: { poster: 0.7 } });
-    editor.addFirstDraft([...TWO_CAPTIONS.captions, { at: 0.9, heading: "c" }]);
+    editor.addFirstDraft({ captions: [...TWO_CAPTIONS.captions, { at: 0.9, heading: "c" }] });
     expect([scenesOf(editor), editor.state.selected]).toEqual([["a@0.2", "b@0.5", "c@0.9"], 0]);
     expect(editor.state.playback.story.script.poster).toBe(0.5);
     editor.undo();

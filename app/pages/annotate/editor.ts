@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import {
   type Caption,
+  needsFigure,
   needsStack,
   ownStory,
   recordedPlot,
@@ -18,6 +19,7 @@ import type { Compute, StoryBundle } from "../../playback/playback.ts";
 import type { ReplayPlayback } from "../../playback/replay/controls.ts";
 import type { DraftText } from "../../shared/link/saved-drafts.ts";
 import { annotationOf, captionAt, type Draft, type DraftCaption, draftOf, textOf, withCaption } from "./draft.ts";
+import type { FirstDraft } from "../../views/figure/first-draft.ts";
 import { loadViewsFor } from "../../views/story/lazy-views.ts";
 
 const UNDO_MAX = 200;
@@ -142,11 +144,11 @@ export class Editor {
   }
 
   /** Adds a first draft in one undo step. The poster moves back to the caption that describes it. */
-  addFirstDraft(captions: readonly Caption[]): void {
-    let { draft } = this.state;
+  addFirstDraft({ title, captions, ...span }: Pick<FirstDraft, "captions"> & Partial<FirstDraft>): void {
+    let draft: Draft = { ...this.state.draft, ...span, title: this.state.draft.title || title };
     for (const caption of captions) draft = withCaption(draft, { ...caption, id: this.#nextId++ });
     const { poster = draft.end } = draft;
-    this.edit({ ...draft, poster: draft.captions.findLast(({ at }) => at <= poster)?.at ?? draft.poster });
+    this.edit({ ...draft, poster: (draft.captions.findLast(({ at }) => at <= poster) ?? draft.captions[0])?.at });
     if (draft.captions[0] !== undefined) this.select(draft.captions[0].id);
   }
 
@@ -249,7 +251,7 @@ export class Editor {
 
   #plotOf(draft: Draft) {
     const { spec, recorded } = this.#first.story;
-    return recordedPlot({ spec, commands: recorded?.commands ?? [] }, draft);
+    return recordedPlot({ spec, commands: recorded?.commands ?? [], ...this.#first.own?.branches }, draft);
   }
 
   #bundleOf(draft: Draft, replay: Replay): StoryBundle {
@@ -264,7 +266,7 @@ export class Editor {
 
 /** What decides the replay. */
 const spanOf = ({ story: { spec } }: StoryBundle, draft: Draft): string =>
-  [draft.origin, draft.start, draft.end, needsStack(spec, draft)].join();
+  [draft.origin, draft.start, draft.end, needsStack(spec, draft), needsFigure(draft)].join();
 
 /** The first whole millisecond at or after a time, in seconds. By then, an event at that time has happened. */
 export const secondsAt = (at: Micros): number => Math.ceil(at / (SECOND / 1_000)) / 1_000;

@@ -147,7 +147,7 @@ export function mostImportant(all: readonly Suggestion[], poster: number, limit:
   return inOrder([...new Set([...decisive(all, poster), ...all.toSorted(byRank)])].slice(0, limit));
 }
 
-/** The state before the first fault, the faults, their consequences and the outcome. No heading is repeated. */
+/** For a run without a fault. No heading is repeated. */
 export function firstDraft(all: readonly Suggestion[], poster: number): Caption[] {
   const ranked = decisive(all, poster);
   const headings = ranked.map(({ caption }) => caption.heading);

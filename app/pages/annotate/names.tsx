@@ -4,12 +4,14 @@ import { labelledParts, labelProblem } from "../../../engine/api/annotate.ts";
 import { NAME_LENGTH_MAX, type NameProblem } from "../../../engine/api/topology.ts";
 import { nameIn } from "../../../engine/index.ts";
 import { defineMessages } from "../../i18n/messages.ts";
-import { useMessages } from "../../i18n/store.ts";
+import { useLang, useMessages } from "../../i18n/store.ts";
 import { useReplayState } from "../../playback/replay/use.ts";
 import { TextField } from "../../shared/ui/field.tsx";
 import { withTyped } from "./draft.ts";
 import { useEditor, useEditorState } from "./editor.ts";
+import { withRelabelled } from "./first-draft.ts";
 import css from "./names.module.css";
+import { useSubject } from "./suggestions.ts";
 
 const MESSAGES = defineMessages({
   en: {
@@ -44,7 +46,7 @@ const MESSAGES = defineMessages({
 
 export function Names() {
   const messages = useMessages(MESSAGES);
-  const editor = useEditor();
+  const [editor, subject, lang] = [useEditor(), useSubject(), useLang()];
   const { labels = {}, typed } = useEditorState(({ draft }) => draft);
   const replay = useReplayState((state) => state.replay);
   /** The label that the focused field had before this visit. */
@@ -81,7 +83,7 @@ export function Names() {
       else if (label !== undefined) next[part] = label;
       refused = withTyped(refused, part, text === (next[part] ?? "") ? undefined : text);
     }
-    editor.edit({ ...editor.state.draft, labels: next, typed: refused }, `label ${changed}`);
+    editor.edit({ ...withRelabelled(editor.state.draft, next, subject, lang), typed: refused }, `label ${changed}`);
   };
 
   return (

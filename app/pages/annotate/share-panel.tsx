@@ -1,6 +1,9 @@
 /** The ways to publish the story that is being edited. */
 import { useCallback, useRef } from "react";
-import { RUN_FILE_ENDING } from "../../../engine/index.ts";
+import { faultsOf } from "../../../engine/api/postmortem.ts";
+import { present, RUN_FILE_ENDING } from "../../../engine/index.ts";
+import { makeFigure } from "../../features/export/figure.ts";
+import { imageBlob } from "../../features/export/image.ts";
 import { fileNameOf, htmlFile, runFile } from "../../features/share/files.ts";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";
 import { useExportJob } from "../../features/share/use-export-job.ts";
@@ -11,13 +14,17 @@ import { outgoingRun, withSecrets } from "../../playback/outgoing.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { encodeLink } from "../../shared/link/link.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { useResolvedTheme } from "../../shared/ui/theme.ts";
 import { useAsync } from "../../shared/ui/use-async.ts";
 import { siteUrl } from "../../shared/url/site.ts";
+import { figureImage } from "../../views/figure/draw.ts";
+import { drawStyleOf } from "../../views/image/style.ts";
 import { useEditor, useEditorState } from "./editor.ts";
 import { leaveFor } from "./leave.ts";
 import { useEditorStrings } from "./messages.ts";
 import { Problems } from "./problems.tsx";
 import css from "./share-panel.module.css";
+import { useSubject } from "./suggestions.ts";
 
 interface Props {
   /** The editor's run is already masked, unless the author has opted out or it cannot be masked. */
@@ -41,6 +48,7 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
   const editor = useEditor();
   const [messages, playback, lang] = [useEditorStrings(), useReplayPlayback(), useLang()];
   const draft = useEditorState((state) => state.draft);
+  const [theme, hasFault] = [useResolvedTheme(), faultsOf(useSubject()).length > 0];
   const { status, stop, save } = useExportJob();
   const field = useRef<HTMLInputElement>(null);
   const makeLink = useCallback(async () => await encodeLink(await editor.recording()), [editor]);
@@ -52,6 +60,11 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
     field.current?.select();
     if (latest.ok) await navigator.clipboard.writeText(urlOf(latest.value));
     if (latest.ok) stop(SHARE_MESSAGES[lang].copied);
+  };
+  const figurePng = async (): Promise<Blob> => {
+    const run = await editor.publish();
+    const made = present(await makeFigure(run, run.story.compared, lang, computeOnWorker), "a fault");
+    return await imageBlob(figureImage(drawStyleOf({ lang, theme }), made.figure), "png");
   };
   const name = fileNameOf(playback.info());
   const action = (label: string, what: string, onClick: () => void) => (
@@ -82,6 +95,7 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
       {action(messages.present, messages.slides(playback.story.script.scenes.length), () =>
         leaveFor("present", editor),
       )}
+      {hasFault && action(messages.figure, messages.figureWhat, () => void save(`${name}-figure.png`, figurePng))}
       {action(
         messages.html,
         messages.htmlWhat,

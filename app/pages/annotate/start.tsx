@@ -53,7 +53,9 @@ export async function startEditor(root: HTMLElement, run: SharedRun, bundle: Sto
   }
 
   async function adopt(text: DraftText): Promise<void> {
-    const adopted = await maskedText({ ...text, end: Math.max(text.end, editor.state.draft.end) });
+    // The other draft's comparison names a branch of its own run.
+    const { end, compared } = editor.state.draft;
+    const adopted = await maskedText({ ...text, end: Math.max(text.end, end), compared });
     drafts.setAside();
     editor.replace(adopted);
   }

@@ -1,4 +1,6 @@
+import { useMemo } from "react";
 import { type Caption, highlightsOf } from "../../../engine/api/annotate.ts";
+import type { Subject } from "../../../engine/api/postmortem.ts";
 import { inMicros, SECOND } from "../../../engine/index.ts";
 import type { Replay, TimeSpan } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";
@@ -6,7 +8,8 @@ import { useLanguage } from "../../i18n/use-text.ts";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { useStoryStrings } from "../../views/stage/words/messages.ts";
 import { captionAt, type Draft, isFull } from "./draft.ts";
-import { useEditorState } from "./editor.ts";
+import { type Editor, useEditorState } from "./editor.ts";
+import { incidentDraftIn, subjectIn } from "./first-draft.ts";
 import { firstDraft, mostImportant, type Suggestion, suggestionsIn } from "./headlines.ts";
 
 const SUGGESTIONS_MAX = 12;
@@ -44,8 +47,20 @@ export function useSuggestions(): readonly Caption[] {
   return useChosen((all, poster) => mostImportant(all, poster, SUGGESTIONS_MAX));
 }
 
-export function useFirstDraft(): readonly Caption[] {
-  return useChosen(firstDraft);
+/** The story's run as the subject of a postmortem. */
+export function useSubject(): Subject {
+  const replay = useReplayState((state) => state.replay);
+  const { story } = useReplayPlayback();
+  return useMemo(() => subjectIn(story, replay), [story, replay]);
+}
+
+/** The incident, or for a run without a fault its most important moments. */
+export function useFirstDraft(): Parameters<Editor["addFirstDraft"]>[0] {
+  const [subject, { lang }] = [useSubject(), useLanguage()];
+  const labels = useEditorState(({ draft }) => draft.labels);
+  const incident = useMemo(() => incidentDraftIn(subject, labels, lang), [subject, labels, lang]);
+  const captions = useChosen(firstDraft);
+  return incident ?? { captions };
 }
 
 /** Formats times with enough digits to tell the events of this story apart. */

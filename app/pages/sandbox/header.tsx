@@ -7,6 +7,7 @@ import { useMessages } from "../../i18n/store.ts";
 import { useLanguage } from "../../i18n/use-text.ts";
 import { runAgain } from "../../playback/live/run-again.ts";
 import { usePlayer, useRunState } from "../../playback/live/use.ts";
+import type { SharedRecording } from "../../playback/outgoing.ts";
 import { holdMoment } from "../../playback/playback.ts";
 import { subjectOf, writtenStory } from "../../playback/store/selectors.ts";
 import { usePlaybackValue } from "../../playback/use.ts";
@@ -59,9 +60,9 @@ export function SandboxHeader({ onHelp, onReturn, tools }: Props & { readonly to
   };
   // Leaving the gateway's page would disconnect its clients. Their run is annotated from its file.
   const isConnected = usePlaybackValue((playback) => playback.info().externalClients === "connected");
-  const annotate = (): void =>
+  const annotate = (drafted?: SharedRecording): void =>
     void import("../handoff/annotate.ts")
-      .then(({ annotateRun }) => annotateRun(player))
+      .then(({ annotateRun }) => annotateRun(player, drafted))
       .catch((error: unknown) => player.reportError(error));
   const onAnnotate = isConnected ? undefined : annotate;
   const onSection = (section: Section | "home"): boolean => {
@@ -154,7 +155,7 @@ function RunItems({
       <StepKinds />
       <hr />
       {onAnnotate && (
-        <button type="button" onClick={onAnnotate}>
+        <button type="button" onClick={() => onAnnotate()}>
           {header.annotate}
         </button>
       )}

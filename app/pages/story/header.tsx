@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { useMessages } from "../../i18n/store.ts";
+import type { SharedRecording } from "../../playback/outgoing.ts";
 import { holdMoment } from "../../playback/playback.ts";
 import { useReplayPlayback } from "../../playback/replay/use.ts";
 import { Header } from "../../views/header/header.tsx";
@@ -31,14 +32,14 @@ export function StoryHeader() {
     );
   };
   const fail = (error: unknown): void => player.reportError(error);
-  const annotate = (): void =>
-    void import("../handoff/annotate.ts").then(({ annotateStory }) => annotateStory(player)).catch(fail);
+  const annotate = (drafted?: SharedRecording): void =>
+    void import("../handoff/annotate.ts").then(({ annotateStory }) => annotateStory(player, drafted)).catch(fail);
   const present = (): void =>
     void import("../handoff/present.ts").then(({ presentStory }) => presentStory(player)).catch(fail);
   const menu = (
     <>
       <TakeOver />
-      <button type="button" onClick={annotate}>
+      <button type="button" onClick={() => annotate()}>
         {messages.annotate}
       </button>
       <button type="button" onClick={present}>

@@ -1,21 +1,17 @@
 /** Starts a staged incident or its cure in the live player. Loaded on first use. */
-import {
-  type Both,
-  type Branches,
-  divergenceOf,
-  isEqual,
-  type Micros,
-  type RunSpec,
-  SECOND,
-} from "../../../engine/index.ts";
+import { type Both, type Branches, isEqual, type Micros, type RunSpec, SECOND } from "../../../engine/index.ts";
 import type { Incident } from "../../../engine/api/incidents.ts";
-import { type IncidentId, type StagedIncident, type StagedRun, startOf } from "../../../engine/api/staged-incidents.ts";
+import {
+  type IncidentId,
+  type Side,
+  sideOf,
+  type StagedIncident,
+  type StagedRun,
+  startOf,
+} from "../../../engine/api/staged-incidents.ts";
 import { prefersStill } from "../../shared/ui/use-media.ts";
 import { readRunState, type RunState } from "../store/run-state.ts";
 import type { LivePlayback } from "./controls.ts";
-
-/** The index of a run in `StagedIncident.runs`. */
-export type Side = 0 | 1;
 
 /** The healthy time that is shown before the first fault. */
 const LEAD: Micros = SECOND;
@@ -86,8 +82,5 @@ export function costOf(player: LivePlayback, run: StagedRun): Promise<Incident> 
 
 /** The incident's run that is on screen. Null if the user has changed it before its cost was known. */
 export function shownSide({ incident, spec, recording }: RunState): Side | null {
-  const isShown = (run: StagedRun): boolean =>
-    isEqual(run.config, spec.config) &&
-    (divergenceOf(run.commands, recording?.commands ?? run.commands)?.at ?? Infinity) >= run.until;
-  return ([0, 1] as const).find((side) => incident !== undefined && isShown(incident.runs[side])) ?? null;
+  return incident === undefined ? null : sideOf(incident, spec.config, recording?.commands);
 }

@@ -20,7 +20,18 @@ export type BandKind =
   | "vote-denied"
   /** A key's value. `stored`: an entry that is on disk and not applied yet. */
   | "key"
-  | "stored";
+  | "stored"
+  /** In a figure, a fault has a row of its own. `frozen` is a pause. */
+  | "disk-wait"
+  | "frozen"
+  | "network-fault"
+  /** A member has not been started yet, or its machine is gone. */
+  | "absent"
+  | "stall"
+  | "writes"
+  | "failed-writes"
+  /** Words beside other bands. */
+  | "remark";
 
 /** A look with a fill is a box. Any other is a line, which may start with a sign or lie above the lane. */
 export interface BandLook {
@@ -64,4 +75,12 @@ export const BAND_LOOKS: Readonly<Record<BandKind, BandLook>> = {
   "vote-denied": { edge: "ink-2", line: "none", sign: "cross" },
   key: { edge: "accent", fill: "accent-wash" },
   stored: { edge: "accent", fill: "paper", line: "dashed" },
+  "disk-wait": NEUTRAL,
+  frozen: { ...NEUTRAL, line: "dashed" },
+  "network-fault": { edge: "danger", fill: "paper" },
+  absent: { edge: "paper", fill: "paper" },
+  stall: { edge: "danger-wash", fill: "danger-wash", line: "none" },
+  writes: { edge: "ink-2", fill: "ink-2", line: "none" },
+  "failed-writes": { edge: "danger", fill: "danger", line: "none" },
+  remark: { edge: "ink-2", line: "none" },
 };

@@ -6,7 +6,6 @@ import {
   type Branch,
   BRANCH_NAME_MAX,
   integer,
-  LINK_LIMITS,
   type Marked,
   MEMBERS_MAX,
   type ProcessId,
@@ -14,10 +13,11 @@ import {
   type RunConfig,
   type RunLimits,
 } from "../../../engine/index.ts";
-import { INCIDENT_IDS, STAGED_RUN_MAX, type StagedIncident } from "../../../engine/api/staged-incidents.ts";
+import type { StagedIncident } from "../../../engine/api/staged-incidents.ts";
 import type { Speed } from "../speed.ts";
 import { AnnotationSchema, AT_MAX_US, OWN_AT_MAX_US } from "./annotation-schema.ts";
 import { FIRST_RECIPE } from "./fragment.ts";
+import { IncidentSchema } from "./incident-schema.ts";
 import { SeedSchema, SpeedSchema, StorySchema } from "../url/ranges.ts";
 import { ConfigSchema } from "./schema.ts";
 import { LABEL_LENGTH_MAX, type Labels } from "./labels.ts";
@@ -58,28 +58,6 @@ export interface LinkBody {
   /** The other branches. Each starts with the first `after` commands of this one. */
   readonly futures?: readonly (Branch & { readonly after: number })[];
 }
-
-/** A script sends two commands for each member at most. */
-const STAGED_COMMANDS_MAX = 2 * MEMBERS_MAX;
-const StagedTime = integer(0, STAGED_RUN_MAX);
-const StagedEvent = integer(0, LINK_LIMITS.events);
-const StagedRunSchema = v.strictObject({
-  config: ConfigSchema,
-  commands: v.pipe(
-    v.array(v.strictObject({ n: StagedEvent, at: StagedTime, command: CommandSchema })),
-    v.maxLength(STAGED_COMMANDS_MAX),
-  ),
-  until: StagedTime,
-  n: StagedEvent,
-});
-
-const IncidentSchema = v.strictObject({
-  id: v.picklist(INCIDENT_IDS),
-  base: ConfigSchema,
-  isOwn: v.boolean(),
-  runs: v.strictTuple([StagedRunSchema, StagedRunSchema]),
-  isCured: v.exactOptional(v.literal(true)),
-});
 
 const ViewSchema = v.strictObject({
   incident: v.optional(IncidentSchema),

@@ -53,6 +53,12 @@ export function frameFor(style: DrawStyle, frame: ImageFrame, captions: readonly
   return { ...frame, height: frame.height + HEIGHT_STEP * Math.ceil(extra / HEIGHT_STEP) };
 }
 
+/** The frame, made tall enough for a drawing of that height. */
+export function withInsideHeight(frame: ImageFrame, height: number): ImageFrame {
+  const extra = HEIGHT_STEP * Math.ceil(Math.max(0, height - frame.inside.height) / HEIGHT_STEP);
+  return { ...frame, height: frame.height + extra, inside: { ...frame.inside, height: frame.inside.height + extra } };
+}
+
 /** Empty for a plain caption. */
 function captionLines(style: DrawStyle, { inside, isNarrow }: ImageFrame, { caption, detail, isAuthored }: Caption) {
   if (detail === undefined) return [];

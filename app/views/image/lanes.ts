@@ -4,7 +4,7 @@ import { BAND_LOOKS, type BandLook } from "../../shared/draw/band-kinds.ts";
 import { type LaneBand, layoutLane, type PlacedBand, type TimeAxis } from "../../shared/draw/lanes.ts";
 import { circle, cross, path, type Rect, rect, type Shapes, stroke } from "../../shared/draw/svg.ts";
 import { type DrawStyle, HATCHING } from "./style.ts";
-import { text, widthOf } from "./text.ts";
+import { text, type TextStyle, widthOf } from "./text.ts";
 
 const DASHES = { dashed: "4 3", dotted: "2 4" };
 /** In pixels. The outline of a smaller box would cover its fill. */
@@ -38,13 +38,23 @@ export function drawLane(
   y: number,
   height: number,
 ): Shapes {
+  const line = path(`M${axis.xOf(axis.from)} ${y}H${axis.xOf(axis.to)}`, stroke(style.line, 1));
+  return [line, drawBands(style, bands, axis, y, height)];
+}
+
+export function drawBands(
+  style: DrawStyle,
+  bands: readonly LaneBand[],
+  axis: TimeAxis,
+  y: number,
+  height: number,
+): Shapes {
   const placed = distinguishable(layoutLane(bands, axis, 1)).map(({ x, width, ...rest }) => ({
     ...rest,
     look: BAND_LOOKS[rest.band.kind],
     box: { x, y: y - height / 2, width, height },
   }));
   return [
-    path(`M${axis.xOf(axis.from)} ${y}H${axis.xOf(axis.to)}`, stroke(style.line, 1)),
     placed.map(({ fill, look, box }) => look.fill && drawBoxBand(style, fill, look, box)),
     placed.map(({ band, look, box }) => !look.fill && drawLineBand(style, look, box, band.from >= axis.from)),
     placed.map(({ band, look, box, room }) => label(style, band.label, look, { ...box, width: room })),
@@ -67,8 +77,8 @@ function drawBoxBand(
   { edge, fill = "paper", line }: BandLook,
   box: Rect,
 ): Shapes {
-  if (Math.min(box.width, box.height) < OUTLINED_MIN) return rect(box, 0, style[edge]);
-  const outline = stroke(style[edge], Math.min(1.4, box.height / 6), line !== "none" && line && DASHES[line]);
+  if (line === "none" || Math.min(box.width, box.height) < OUTLINED_MIN) return rect(box, 0, style[edge]);
+  const outline = stroke(style[edge], Math.min(1.4, box.height / 6), line && DASHES[line]);
   const color = fill === "hatching" ? HATCHING : style[fill];
   if (polygon === null) return rect(box, 3, color, outline);
   return [
@@ -97,14 +107,21 @@ function drawLineBand(
   ];
 }
 
-function label(style: DrawStyle, content: string, { edge, fill }: BandLook, { x, y, width, height }: Rect): Shapes {
-  const type = {
-    size: Math.min(14, 4.5 + height * 0.42),
-    fill: edge === "danger" ? style.danger : style.ink,
-    bold: fill !== undefined,
-  };
+const labelType = ({ fill }: BandLook, height: number): Omit<TextStyle, "fill"> => ({
+  size: Math.min(14, 4.5 + height * 0.42),
+  bold: fill !== undefined,
+});
+
+/** A band that has no room for its label is drawn without it. */
+export function fitsLabel(content: string, look: BandLook, { width, height }: Pick<Rect, "width" | "height">): boolean {
+  return height >= 10 && widthOf(content, labelType(look, height)) + 14 <= width;
+}
+
+function label(style: DrawStyle, content: string, look: BandLook, box: Rect): Shapes {
+  const [{ edge, fill }, { x, y, height }] = [look, box];
+  const type = { ...labelType(look, height), fill: edge === "danger" ? style.danger : style.ink };
   const needs = widthOf(content, type);
-  if (content === "" || height < 10 || needs + 14 > width) return null;
+  if (content === "" || !fitsLabel(content, look, box)) return null;
   const middle = y + height / 2;
   return [
     !fill && rect({ x: x + 7, y: middle - type.size / 2, width: needs + 6, height: type.size }, 2, style.paper),

@@ -45,7 +45,8 @@ const FONT_FAMILIES: Readonly<Record<Lang, string>> = {
     "Inter, system-ui, PingFang SC, Hiragino Sans GB, Microsoft YaHei, Noto Sans CJK SC, DejaVu Sans, sans-serif",
 };
 
-export function svgDocument(style: DrawStyle, width: number, height: number, title: string, shapes: Shapes): string {
+/** The definition that `HATCHING` refers to. */
+export function hatchingOf(style: DrawStyle): string {
   const tile = { x: 0, y: 0, width: 8, height: 8 };
   const hatching = tag(
     "pattern",
@@ -53,6 +54,10 @@ export function svgDocument(style: DrawStyle, width: number, height: number, tit
     rect(tile, 0, style["danger-wash"]),
     path("M4 0v8", { ...stroke(style.danger, 1), opacity: 0.2 }),
   );
+  return tag("defs", {}, hatching);
+}
+
+export function svgDocument(style: DrawStyle, width: number, height: number, title: string, shapes: Shapes): string {
   const size = { width, height, viewBox: `0 0 ${width} ${height}` };
   return tag(
     "svg",
@@ -64,8 +69,8 @@ export function svgDocument(style: DrawStyle, width: number, height: number, tit
       "font-family": FONT_FAMILIES[style.lang],
     },
     tag("title", {}, escapeXml(title)),
-    tag("defs", {}, hatching),
-    rect({ ...tile, width, height }, 0, style.paper),
+    hatchingOf(style),
+    rect({ x: 0, y: 0, width, height }, 0, style.paper),
     shapes,
   );
 }

@@ -13,6 +13,7 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   drawing: loadOnce(async () => (await import("./stage/drawing.tsx")).Drawing),
   members: loadOnce(async () => (await import("./stage/members/story-members.tsx")).StoryMembers),
   outcomes: loadOnce(async () => (await import("./stage/outcomes.tsx")).Outcomes),
+  figure: loadOnce(async () => (await import("./stage/story-figure.tsx")).StoryFigure),
   etcd: loadOnce(async () => (await import("./stage/stack/story-etcd.tsx")).StoryEtcd),
   tour: loadOnce(async () => (await import("./stage/stack/story-tour.tsx")).StoryTour),
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),

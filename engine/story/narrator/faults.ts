@@ -7,7 +7,7 @@ import type { Note } from "../../trace/view.ts";
 import type { Fact } from "../facts.ts";
 import type { Localized } from "../story.ts";
 import { type Narrated, type Narration, type Narrations, quorumText } from "./narration.ts";
-import { PRESENT, sentence, siteLost } from "./phrases.ts";
+import { PRESENT, roughTime, sentence, siteLost } from "./phrases.ts";
 
 interface Fault extends Pick<Narration, "related"> {
   /** The title if the user did it, and otherwise. */
@@ -59,6 +59,9 @@ const onOrOff = (setting: unknown): Localized => (setting === "true" ? ["on", "�
 
 const absoluteSeconds = (time: Micros): number => Math.round(Math.abs(time) / MS) / 1_000;
 const rounded = (value: number): number => (value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
+
+const takes = ({ figures }: Narrated): Localized => roughTime(Number(figures["ms"]) * MS);
+const endsOf = ({ figures: { from, to }, nameOf }: Narrated): string[] => [nameOf(from), nameOf(to)];
 
 /** A title that lists every member must still fit a caption's heading. */
 const SIDES_LENGTH_MAX = 64;
@@ -164,6 +167,38 @@ export const FAULTS = {
       claim: { is: "connected" },
       related: ["log-repair"],
     }),
+  "disk-slow"(event) {
+    const [en, zh] = takes(event);
+    return {
+      title: [`${event.name}’s disk slows down.`, `${event.name} 的磁盘变慢了。`],
+      text: [`Each fsync takes up to ${en}.`, `每次 fsync 最多需要 ${zh}。`],
+      rank: "fault",
+    };
+  },
+  "disk-changed"(event) {
+    const [en, zh] = takes(event);
+    return {
+      title: [`${event.name}’s disk is fast again.`, `${event.name} 的磁盘恢复正常。`],
+      text: [`An fsync takes up to ${en}.`, `一次 fsync 最多需要 ${zh}。`],
+      rank: "fault",
+    };
+  },
+  "link-slow"(event) {
+    const [[from, to], [en, zh]] = [endsOf(event), takes(event)];
+    return {
+      title: [`The link from ${from} to ${to} slows down.`, `从 ${from} 到 ${to} 的链路变慢了。`],
+      text: [`A message takes up to ${en}.`, `一条消息最多需要 ${zh}。`],
+      rank: "fault",
+    };
+  },
+  "link-lossy"(event) {
+    const [[from, to], { percent }] = [endsOf(event), event.figures];
+    return {
+      title: [`The link from ${from} to ${to} loses messages.`, `从 ${from} 到 ${to} 的链路开始丢失消息。`],
+      text: [`It loses up to ${percent}% of them.`, `最多丢失 ${percent}%。`],
+      rank: "fault",
+    };
+  },
   "request-delayed"(event) {
     const { name, account } = event;
     const span = account.spans.find(({ kind, began }) => kind === "delayed" && began === event.event);

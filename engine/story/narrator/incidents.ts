@@ -57,7 +57,7 @@ function faultClause(fault: ServerFault, tense: Tense, name: Namer): Localized {
 export const faultSentence = (fault: ServerFault, tense: Tense, name: Namer): Localized =>
   sentence(faultClause(fault, tense, name));
 
-const times = (count: number): string => (count === 1 ? "once" : count === 2 ? "twice" : `${count} times`);
+export const times = (count: number): string => (count === 1 ? "once" : count === 2 ? "twice" : `${count} times`);
 
 function stallWords({ stalls, stalledFor }: Incident): Localized | false {
   const [en, zh] = roughTime(stalledFor);
@@ -67,7 +67,7 @@ function stallWords({ stalls, stalledFor }: Incident): Localized | false {
 }
 
 /** Several times as long as a write takes in a healthy cluster. */
-const SLOW_WRITE: Micros = 300 * MS;
+export const SLOW_WRITE: Micros = 300 * MS;
 
 /** A stall explains slow writes by itself. */
 function delayWords({ stalls, slowestWrite }: Incident): Localized | false {

@@ -28,4 +28,6 @@ export const siteLost = (site: string, tense: Tense): Localized => [
   `${site} ${tense("已", "曾")}断电`,
 ];
 
+export const capitalized = ([en, zh]: Localized): Localized => [en.charAt(0).toUpperCase() + en.slice(1), zh];
+
 export const sentence = ([en, zh]: Localized): Localized => [`${en}.`, `${zh}。`];

@@ -6,8 +6,6 @@ interface IncidentWords {
   readonly name: string;
   /** What is done to the cluster. It says nothing about the outcome, which only the run knows. */
   readonly fault: string;
-  /** The button's label, given the sizes of the cured cluster's sites. */
-  readonly cure: (sizes: string) => string;
   readonly cured: string;
   /** Shown once the cure has helped. */
   readonly price: string;
@@ -23,42 +21,36 @@ const EN: Readonly<Record<IncidentId, IncidentWords>> = {
   "slow-disk": {
     name: "Slow disk",
     fault: `For ${en(lasts)}, each fsync on the leader’s disk takes ${en(fsync)}.`,
-    cure: () => "Shut the slow member down",
     cured: `After ${en(noticedAfter)} the slow member is killed, so that clients stop calling it. It returns when its disk is fast again.`,
     price: "Meanwhile the cluster has one member less. Only a faster disk is a lasting cure.",
   },
   "lost-site": {
     name: "Lost site",
     fault: `A site with the most members goes silent for ${en(lasts)}.`,
-    cure: (sizes) => `Spread the members as ${sizes}`,
     cured: "The same site is lost, with the members spread evenly over at least three sites.",
     price: "Calls to a lost member still fail, and every commit now waits for another site.",
   },
   spikes: {
     name: "Latency spikes",
     fault: `${spikes} times, the latency between members jumps to ${en(spike)} for ${en(spikeLasts)}.`,
-    cure: () => "Lengthen the timers",
     cured: `The same spikes hit a cluster that runs with ${TUNED}.`,
     price: "A crashed leader now takes longer to replace, so leases need longer TTLs.",
   },
   "deaf-member": {
     name: "Deaf member",
     fault: `For ${en(lasts)}, a follower hears no other member, while they all hear it.`,
-    cure: () => "Turn PreVote on",
     cured: "A follower goes deaf in the same way, in a cluster with PreVote.",
     price: "PreVote does not help the clients of the deaf member.",
   },
   "rolling-restart": {
     name: "Rolling restart",
     fault: `Each member in turn is killed, and restarted after ${en(downFor)}. The leader comes last.`,
-    cure: () => "Stop them gracefully",
     cured: `Each member gets SIGTERM instead, and is restarted ${en(downFor)} after it has exited.`,
     price: "A member waits for its open calls before it hands over, so give it a long grace period.",
   },
   replacement: {
     name: "Replacing a member",
     fault: `A follower dies. Without removing it, and with etcd’s strict check off, a new member is added. The newcomer starts ${en(lasts)} later.`,
-    cure: () => "Remove the dead member first",
     cured: `The dead member is removed, and then the new one is added. The newcomer still starts ${en(lasts)} later.`,
     price: "With its strict check on, as it is by default, etcd refuses the wrong order.",
   },
@@ -68,42 +60,36 @@ const ZH: typeof EN = {
   "slow-disk": {
     name: "磁盘变慢",
     fault: `${zh(lasts)}内，领导者的磁盘每次 fsync 都要 ${zh(fsync)}。`,
-    cure: () => "关掉慢的成员",
     cured: `${zh(noticedAfter)}后杀掉慢的成员，客户端就不再调用它。磁盘恢复后它再回来。`,
     price: "这段时间集群少一个成员。根本的办法是换更快的磁盘。",
   },
   "lost-site": {
     name: "站点失联",
     fault: `成员最多的一个站点失联 ${zh(lasts)}。`,
-    cure: (sizes) => `把成员按 ${sizes} 分布`,
     cured: "同一个站点失联，但成员均匀分布在至少三个站点。",
     price: "发给失联成员的调用仍会失败，而且每次提交都要等另一个站点。",
   },
   spikes: {
     name: "延迟尖峰",
     fault: `成员之间的延迟 ${spikes} 次升到 ${zh(spike)}，每次持续 ${zh(spikeLasts)}。`,
-    cure: () => "加长定时器",
     cured: `同样的尖峰，但集群使用 ${TUNED}。`,
     price: "领导者宕机后，换人会更慢，所以租约的 TTL 也要加长。",
   },
   "deaf-member": {
     name: "成员失聪",
     fault: `${zh(lasts)}内，一个跟随者收不到其他成员的消息，而它们都能收到它的。`,
-    cure: () => "开启 PreVote",
     cured: "一个跟随者同样失聪，但集群开启了 PreVote。",
     price: "PreVote 帮不了失聪成员的客户端。",
   },
   "rolling-restart": {
     name: "滚动重启",
     fault: `依次杀掉每个成员，${zh(downFor)}后重启。领导者排在最后。`,
-    cure: () => "改为优雅停止",
     cured: `改为给每个成员发 SIGTERM，在它退出 ${zh(downFor)}后重启。`,
     price: "成员要先等未结束的调用，然后才移交，所以宽限期要留长一些。",
   },
   replacement: {
     name: "替换成员",
     fault: `一个跟随者宕机。在关闭 etcd 严格检查的情况下，不移除它就先添加新成员。新成员 ${zh(lasts)}后才启动。`,
-    cure: () => "先移除宕机的成员",
     cured: `先移除宕机的成员，再添加新成员。新成员仍是 ${zh(lasts)}后启动。`,
     price: "严格检查默认是开启的，这时 etcd 会拒绝错误的顺序。",
   },
@@ -125,7 +111,6 @@ export const INCIDENT_MESSAGES = defineMessages({
     changed: "You have changed this run, so the incident’s cost does not apply to it.",
     again: "Play it again",
     dismiss: "Close the incident",
-    cure: (what: string) => `Cure: ${what}`,
     sides: pair("Without the cure", "With the cure"),
     show: pair("Play it without the cure", "Play it with the cure"),
     cost: "Cost",
@@ -173,7 +158,6 @@ export const INCIDENT_MESSAGES = defineMessages({
     changed: "你改动了这次运行，事故的代价不再适用于它。",
     again: "重新播放",
     dismiss: "关闭事故",
-    cure: (what) => `对策：${what}`,
     sides: ["没有对策", "采取对策"],
     show: ["播放没有对策的运行", "播放采取对策的运行"],
     cost: "代价",

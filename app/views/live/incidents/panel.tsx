@@ -5,15 +5,17 @@ import {
   HARMS,
   hasHappened,
   hasHelped,
+  type Side,
   type StagedIncident,
   type StagedRun,
 } from "../../../../engine/api/staged-incidents.ts";
-import { useMessages } from "../../../i18n/store.ts";
-import { costOf, playBeside, playCure, shownSide, type Side, skipToCost } from "../../../playback/live/incidents.ts";
+import { useLang, useMessages } from "../../../i18n/store.ts";
+import { costOf, playBeside, playCure, shownSide, skipToCost } from "../../../playback/live/incidents.ts";
 import { usePlayer, useRunState } from "../../../playback/live/use.ts";
 import { patchRunState } from "../../../playback/store/run-state.ts";
 import { Button } from "../../../shared/ui/button.tsx";
 import { Icon } from "../../../shared/ui/icon.tsx";
+import { cureLabel, sizesOf } from "../../figure/cures.ts";
 import { CostTable } from "./cost-table.tsx";
 import css from "./incidents.module.css";
 import { INCIDENT_MESSAGES } from "./messages.ts";
@@ -24,10 +26,6 @@ interface Stage {
   readonly costs?: readonly Incident[];
   readonly action?: readonly [label: string, run: () => Promise<void>];
 }
-
-/** The number of members, by site. */
-const sizesOf = ({ config }: StagedRun): string =>
-  (config.topology?.sites ?? [config]).map(({ members }) => members).join("+");
 
 /** The worker measures a run while it plays. */
 function useCost(run: StagedRun | undefined): Incident | undefined {
@@ -45,7 +43,7 @@ function useCost(run: StagedRun | undefined): Incident | undefined {
 
 function useStage(incident: StagedIncident, side: Side | null): Stage {
   const words = useMessages(INCIDENT_MESSAGES);
-  const player = usePlayer();
+  const [player, lang] = [usePlayer(), useLang()];
   const { id, runs, isCured } = incident;
   const isLoading = useRunState(({ goal }) => goal !== null);
   const isOver = useRunState(({ headAt }) => headAt >= runs[side ?? 0].until);
@@ -63,7 +61,7 @@ function useStage(incident: StagedIncident, side: Side | null): Stage {
     return { text: sentences.join(" "), costs: [without] };
   }
   if (cured === undefined) {
-    const label = words.cure(told.cure(sizesOf(runs[1])));
+    const label = cureLabel(incident, lang);
     return { text: told.fault, costs: [without], action: [label, () => playCure(player, incident, words.sides)] };
   }
   const other = side === 0 ? 1 : 0;
