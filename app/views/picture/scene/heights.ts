@@ -26,6 +26,8 @@ export interface Rows {
   readonly keyFooter?: number;
   /** Terminals take the cards' places, and a list takes those of the keys. `tall`: they get all that the lanes can spare. `low`: they give way to the lanes. */
   readonly terminals?: "usual" | "tall" | "low";
+  /** The height of `low` terminals. Default: `LOW_PANELS`. */
+  readonly lowPanels?: number;
 }
 
 /** The clients' heading. */
@@ -58,19 +60,19 @@ export function snugHeights({ isSide, members, footer = 0, keyFooter = 0, termin
 }
 
 function stagesOf(rows: Rows): readonly [Heights, ...Heights[]] {
-  const { isSide, isPhone, terminals, keyFooter, isStacked } = rows;
+  const { isSide, isPhone, terminals, keyFooter, isStacked, lowPanels = LOW_PANELS } = rows;
   const snug = snugHeights(rows);
   const lowLanes = { ...snug, ...(isSide ? CROWDED : lanesAt(Math.min(54, snug.pitch))) };
   const cramped = { ...lowLanes, top: terminals ? 128 : 62, store: 62 };
   const lowest = isSide
-    ? { ...cramped, top: terminals ? 100 : 62, gutter: 20 }
+    ? { ...cramped, top: terminals ? Math.min(100, lowPanels) : 62, gutter: 20 }
     : { ...cramped, ...((keyFooter || isStacked) && !isPhone && lanesAt(28)) };
   const usual = { ...snug, ...lanesAt(Math.max(54, snug.pitch)) };
   if (terminals === "tall") return [lowest, lowLanes, snug, { ...snug, top: ENDLESS }];
   if (terminals === "low") {
-    const low = { ...snug, top: LOW_PANELS };
+    const low = { ...snug, top: lowPanels };
     const roomy = { ...low, gutter: 48, ...lanesAt(108) };
-    return [lowest, { ...lowLanes, top: LOW_PANELS }, { ...low, ...lanesAt(54) }, roomy, { ...roomy, top: ENDLESS }];
+    return [lowest, { ...lowLanes, top: lowPanels }, { ...low, ...lanesAt(54) }, roomy, { ...roomy, top: ENDLESS }];
   }
   if (terminals) {
     const roomy = { top: 212, store: 102, gutter: 61, ...lanesAt(94.5) };

@@ -7,13 +7,14 @@ import { HIDDEN, withRaft } from "../../scene.ts";
 import { raftContent } from "../../scene-content.ts";
 import { replayedCause, type SceneMaker } from "../../replayed-scene.ts";
 import { layoutFor } from "../sites/layout.ts";
-import { byLastCommand, isAboutMembers, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
+import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
 import { lessonFooters } from "./additions.ts";
 import { lessonHops } from "./calls.ts";
 import { type Lesson, lessonOf } from "./lesson.ts";
 import { looseHops } from "./loose-hops.ts";
 import { consoleLayout, isCramped, lanesLayout, withoutStore } from "./low-rooms.ts";
 import { memberValues } from "./member-values.ts";
+import { panelUseOf, withLowPanels } from "./panels.ts";
 import type { StoreTable } from "./revision-grid.ts";
 import { revisionTable } from "./revision-table.ts";
 
@@ -30,22 +31,28 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const parts = { view, model, language, ruler };
   const layOut = layoutFor(view.topology, ruler);
   const lowest = { ...room, height: moment.lowest ?? room.height };
+  // A lesson's captions may name any line of its terminals, so only a recorded run's panels give way.
+  const isRecorded = !isChallenge && !hasTable && (moment.scene === undefined || moment.scene.moment !== undefined);
+  const compact = isRecorded ? withLowPanels(moment.replay, lowest, counts, layOut) : null;
   // Stacked above and below the lanes, a high table and its terminal would leave each other too little room.
   const isCrowded = counts.terminals === "tall" && moment.scene?.dimsRaft === true && !layOut(lowest, counts).isSide;
   // The player of a challenge needs all the layers, also if they are small.
-  const isLow = moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, counts, layOut));
+  const isLow =
+    moment.scene !== undefined && !isChallenge && (isCrowded || isCramped(lowest, compact ?? counts, layOut));
   // A lesson with a high table dims Raft in all of its own scenes, so any other scene tells of a reader's fault.
   const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
-  if (isLow && isAboutLogs) {
+  // A caption that points at something has chosen its layer.
+  const keepsMembers = isRecorded && !moment.scene?.moment?.highlight && panelUseOf(moment.replay).isAboutMembers;
+  if (isLow && (isAboutLogs || keepsMembers)) {
     const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts, layOut) }, withoutStore(cause.options));
     return { scene: withNameTags(withRaft(lanes, { clients: null, store: null }, [])), incident };
   }
   const latest = terminalsOf(store).find(({ id }) => id === last);
   const layout = isLow
     ? consoleLayout(room, counts)
-    : hasTable || isChallenge
-      ? layOut(room, counts)
-      : terminalLayout(room, view, latest, { layOut, isLow: view.topology.sites.length > 0 && isAboutMembers(view) });
+    : hasTable || isChallenge || compact
+      ? layOut(room, compact ?? counts)
+      : terminalLayout(room, view, latest, { layOut });
   // The player of a challenge steps from one message to the next, and must see each.
   const stepped = isChallenge && !moment.playing ? looseHops(moment.replay, view, language.lang) : [];
   const options = isLow

@@ -107,7 +107,7 @@ const CHARACTER_WIDTH = 7.8;
 const ID_ROWS_MAX = 2.5;
 
 /** The rows that a terminal needs for its latest command, its cursor and the members' ids. */
-function rowsNeeded(terminal: ConsoleView, ids: string, width: number): number {
+export function rowsNeeded(terminal: ConsoleView, ids: string, width: number): number {
   const columns = Math.floor((width - 2 * (TERMINAL_FRAME.padding + TEXT_INSET)) / CHARACTER_WIDTH);
   const rowsOf = (text: string): number => Math.ceil(text.length / columns);
   const lines = latestLines(terminal);
