@@ -20,12 +20,12 @@ export function memberLabels(labels: PartLabels = {}): Labels {
 }
 
 /** Labels often differ only in their ends, so a long one keeps its end. */
-const asTyped = (label: string): string =>
+export const abridgedLabel = (label: string): string =>
   label.length <= LABEL_LENGTH_MAX ? label : `…${label.slice(1 - LABEL_LENGTH_MAX).replace(/^\p{Cs}/u, "")}`;
 
 /** The labels with which a story's run is an exercise on the Raft page. Undefined for any other story. */
 export const exerciseLabels = (staging: Staging | undefined): Labels | undefined =>
-  staging?.isPaper && memberLabels(staging.labels).map(asTyped);
+  staging?.isPaper && memberLabels(staging.labels).map(abridgedLabel);
 
 /** Appends a label to an accessible name. */
 export const withLabelText = (name: string, label: string | undefined): string => (label ? `${name}, ${label}` : name);

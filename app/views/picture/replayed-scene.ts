@@ -3,6 +3,8 @@ import { BEAT, clientName, type Micros } from "../../../engine/index.ts";
 import {
   BEAT_OVER,
   clockAt,
+  labelWordings,
+  type PartLabels,
   type Replay,
   segmentAt,
   type ShownScene,
@@ -10,9 +12,11 @@ import {
   type TimeScale,
 } from "../../../engine/api/replay.ts";
 import type { Language } from "../../i18n/language.ts";
+import { abridgedLabel } from "../../shared/link/labels.ts";
 import { laneIds } from "../../shared/view/facts.ts";
 import type { Mirror } from "../../shared/view/mirror.ts";
 import { viewAt } from "../../shared/view/replayed.ts";
+import { wordingWithin } from "../../shared/width-in-letters.ts";
 import { type Chain, currentStep, isFleeting, lastMove } from "./model/chain.ts";
 import { shownHops } from "./model/hops.ts";
 import { highlightFace } from "./faces/highlight.ts";
@@ -20,6 +24,7 @@ import type { Box } from "./marks/geometry.ts";
 import { type Incident, incidentOf, isFresh } from "./scene/incident.ts";
 import type { Room } from "./scene/layout.ts";
 import type { Figure } from "./marks/marks.ts";
+import { PICTURE_MESSAGES } from "./scene/messages.ts";
 import type { Moment } from "./scene/moment.ts";
 import { protectedResource } from "./scene/resource.ts";
 import { boxAt, laneAt } from "./scene/routes.ts";
@@ -27,7 +32,7 @@ import type { Scene } from "./scene.ts";
 import type { SceneOptions } from "./scene-content.ts";
 import type { Ruler } from "./marks/text-fit.ts";
 import type { ShownHead } from "./shown-head.ts";
-import type { StackSystem } from "./model/stack-model.ts";
+import type { StackModel, StackSystem } from "./model/stack-model.ts";
 import type { TerminalScene } from "./layouts/terminals/scene.ts";
 
 export interface ReplayMoment {
@@ -86,7 +91,8 @@ export function replayedCause(
   const view = viewAt(replay, at, isInBeat(moment));
   const needsRaft = needsRaftIn(view);
   const dimsRaft = moment.scene?.dimsRaft === true && !needsRaft;
-  const model = stack(view, language, { showsEveryWrite, member: storeOf });
+  const labels = moment.staging?.labels;
+  const model = withStoreLabel(stack(view, language, { showsEveryWrite, member: storeOf }), labels, language);
   const incident = freshIncident(view, language);
   const travels = !playing || segmentAt(timeScale, playbackTime).speedChange === "slow";
   const isShown = model.chain !== null && incident === null && (travels || !isFleeting(model.chain, view));
@@ -112,9 +118,23 @@ export function replayedCause(
       hasIncident: incident !== null,
       isRaftFaded: dimsRaft,
       hidesFreePlaces,
-      labels: moment.staging?.labels,
+      labels,
     },
   };
+}
+
+/** In letters. The heading shares its row with the store's revision. */
+const STORE_LABEL_MAX = 20;
+
+/** A store that is named after its member takes that member's label. ZooKeeper's is named after a path. */
+function withStoreLabel(model: StackModel, labels: PartLabels | undefined, { lang }: Language): StackModel {
+  const { member, title } = model.store;
+  const { storeOf } = PICTURE_MESSAGES[lang];
+  const wordings = labelWordings(labels, member ?? "");
+  const shortest = wordings.at(-1);
+  if (member === undefined || shortest === undefined || title !== storeOf(model.nameOf(member))) return model;
+  const label = wordingWithin(wordings, STORE_LABEL_MAX) ?? abridgedLabel(shortest);
+  return { ...model, store: { ...model.store, title: storeOf(label) } };
 }
 
 export function freshIncident(view: Mirror, { lang }: Language): Incident | null {

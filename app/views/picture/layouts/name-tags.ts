@@ -1,6 +1,6 @@
 /**
- * Draws an author's labels as tags on the members' discs and the clients' cards. The layouts keep no room for them, so
- * each tag takes the first place on its part's edge where it hides nothing. Only stories load this code.
+ * Draws an author's labels as tags beside the members' discs and on the clients' cards. The layouts keep no room for them, so
+ * each tag takes the first place at its part's edge where it hides nothing. Only stories load this code.
  */
 import { labelWordings } from "../../../../engine/api/replay.ts";
 import { withLabelText } from "../../../shared/link/labels.ts";
@@ -19,6 +19,8 @@ import { SIZE_MIN, type Type, type Wordings } from "../marks/text-fit.ts";
 interface Spot extends Point {
   readonly anchor: Anchor;
   readonly room?: number;
+  /** A tag there could be taken for another member's, so every whole wording tries the other spots first. */
+  readonly isOffLane?: boolean;
 }
 
 const PADDING = 4;
@@ -30,6 +32,12 @@ const CUT = { step: 8, least: 24 };
 /** A part of this height has a larger tag. */
 const LARGE_FROM = { disc: 64, card: 88 };
 const SIZE_LARGE = 15;
+/** A tag may reach this far into the line height of a text above or below it. */
+const OVERLAP = 1.5;
+/** A disc's edge is its election timer, so a tag keeps this far from it. */
+const DISC_GAP = 2;
+/** The distances by which a tag may move along its lane. */
+const SHIFTS = [8, 16, 24, 32, 48, 64];
 
 /** Adds its box to `taken`. Only the last wording is cut short, and it is left out if not even its first letter has room. */
 function tagAt(scene: SceneContent, wordings: Wordings, size: number, spots: readonly Spot[], taken: Box[]): Mark[] {
@@ -39,14 +47,17 @@ function tagAt(scene: SceneContent, wordings: Wordings, size: number, spots: rea
     box.y >= -MARGIN &&
     box.x + box.width <= layout.width &&
     box.y + box.height <= layout.height + MARGIN &&
-    obstacleAt(centreOf(box), { width: box.width, height: box.height - 3 }, taken) === undefined;
+    obstacleAt(centreOf(box), { width: box.width, height: box.height - 2 * OVERLAP }, taken) === undefined;
   const wished: Type = { size, weight: 600 };
+  const onLane = spots.filter(({ isOffLane }) => !isOffLane);
+  const first = onLane.length < spots.length ? wordings : [];
   const tries = wordings.flatMap((label, i) => {
     const whole = ruler.roomFor(label, wished);
     const cuts = i < wordings.length - 1 ? 0 : Math.max(0, Math.floor((whole - CUT.least) / CUT.step));
-    return Array.from({ length: cuts + 1 }, (_, cut) => ({ label, room: whole - cut * CUT.step }));
+    return Array.from({ length: cuts + 1 }, (_, cut) => ({ label, room: whole - cut * CUT.step, among: spots }));
   });
-  for (const { label, room } of tries) {
+  tries.unshift(...first.map((label) => ({ label, room: ruler.roomFor(label, wished), among: onLane })));
+  for (const { label, room, among } of tries) {
     const type = ruler.shrink(label, wished, room + 1);
     // Labels often differ only in their ends, such as "etcd-1" and "etcd-2".
     const piece = badge(words(ruler, label, type, "ink", { room, isKey: true }), {
@@ -56,7 +67,7 @@ function tagAt(scene: SceneContent, wordings: Wordings, size: number, spots: rea
       fill: "raised",
       edge: { paint: "line-strong", width: 1 },
     });
-    const tag = spots
+    const tag = among
       .filter((spot) => piece.width <= (spot.room ?? Infinity))
       .map((spot) => figure(piece, spot, spot.anchor))
       .find(({ box }) => isClear(box));
@@ -87,31 +98,43 @@ export function cardTag(
 function memberTag(scene: SceneContent, wordings: Wordings, { disc, badge: term }: MemberFace, taken: Box[]): Mark[] {
   const { x, y } = centreOf(disc.box);
   const radius = disc.box.width / 2;
-  const top = y - radius - 2;
   const size = disc.box.height >= LARGE_FROM.disc ? SIZE_LARGE : SIZE_MIN;
-  const { stair, lanes } = scene.layout;
+  const reach = radius + DISC_GAP + (LEADING * size) / 2;
+  const [above, below] = [y - reach, y + reach];
+  const { stair, lanes, slotKind } = scene.layout;
   // In a strip, a tag beside its disc could as well belong to the next one.
   if ("tray" in scene.layout) {
     const room = lanes.length > 1 ? stair.x - 2 : Infinity;
-    const heights = [top - 8, top - 13, top, y + radius + 7];
+    const heights = [above, above - 5, below];
     const centred = heights.map((down): Spot => ({ x, y: down, anchor: "middle", room }));
     return tagAt(scene, wordings, size, centred, taken);
   }
+  const afterTerm = Math.max(x + radius, term.box.x + term.box.width) + DISC_GAP;
+  const besideTerm: Spot = { x: afterTerm, y: centreOf(term.box).y, anchor: "start" };
   const spots: Spot[] = [
-    { x, y: top, anchor: "middle" },
-    // The crown stands on the upper left.
-    { x: x - 0.15 * radius, y: top, anchor: "start" },
-    { x: x - radius - 2, y, anchor: "end" },
-    { x: x + 0.7 * radius, y: top + 8, anchor: "start" },
-    { x, y: top - 5, anchor: "middle" },
-    { x: x - 0.15 * radius, y: top - 5, anchor: "start" },
-    { x, y: y + radius + 5, anchor: "middle" },
-    { x: x - radius - 2, y: y + 0.6 * radius, anchor: "end" },
-    { x: x - radius, y: y + radius + 5, anchor: "start" },
-    // Beyond the term, a tag no longer touches its disc.
-    { x: Math.max(x + radius, term.box.x + term.box.width) + 2, y, anchor: "start" },
+    // The note has a row of its own there, so the tag need not move for it.
+    ...(slotKind === "small" || slotKind === "large" ? [besideTerm] : []),
+    { x: x - radius - DISC_GAP, y, anchor: "end" },
+    { x: afterTerm, y, anchor: "start" },
+    { x: Math.min(...inkIn(disc).map((box) => box.x), x - radius) - 2 * DISC_GAP, y, anchor: "end" },
+    // A wire's sign or a note may stand next to the disc.
+    ...SHIFTS.flatMap((shift): Spot[] => [
+      { x: x - radius - shift, y, anchor: "end" },
+      { x: afterTerm + shift, y, anchor: "start" },
+    ]),
   ];
-  return tagAt(scene, wordings, size, spots, taken);
+  const offLane: Spot[] = [
+    ...[above, below].flatMap((down): Spot[] => [
+      { x, y: down, anchor: "middle" },
+      // The crown stands on the upper left.
+      { x: x - 0.15 * radius, y: down, anchor: "start" },
+      { x: x - radius, y: down, anchor: "start" },
+      { x: x + radius, y: down, anchor: "end" },
+    ]),
+    { x: x + radius + DISC_GAP, y: y - radius, anchor: "start" },
+    { x: x - radius - DISC_GAP, y: y + 0.6 * radius, anchor: "end" },
+  ];
+  return tagAt(scene, wordings, size, [...spots, ...offLane.map((spot) => ({ ...spot, isOffLane: true }))], taken);
 }
 
 /** A crown comes and goes, and a tag should not move for it. */
@@ -141,15 +164,14 @@ export function withNameTags<Drawn extends Scene>(scene: Drawn, solids: readonly
     ...marksIn([raft.breaks, raft.signs, clients?.bracket?.label]).flatMap((mark) =>
       mark.is === "plate" ? mark.box : [],
     ),
+    ...raft.members.map(({ disc: { box } }) => ({ ...box, y: box.y - OVERLAP, height: box.height + 2 * OVERLAP })),
     ...raft.members.map(crownOf),
     ...raft.members.flatMap(({ badge: term }) => (term.marks.length > 0 ? term.box : [])),
   );
   const members = raft.members.map((face): MemberFace => {
     const label = labels[face.id];
     if (!label) return face;
-    const others = raft.members.flatMap((one) => (one === face ? [] : one.disc.box));
-    const tag = memberTag(scene, labelWordings(labels, face.id), face, [...taken, ...others]);
-    taken.push(...tag.flatMap((mark) => (mark.is === "plate" ? mark.box : [])));
+    const tag = memberTag(scene, labelWordings(labels, face.id), face, taken);
     return {
       ...face,
       disc: { ...face.disc, label: withLabelText(face.disc.label, label) },
@@ -157,7 +179,7 @@ export function withNameTags<Drawn extends Scene>(scene: Drawn, solids: readonly
     };
   });
   const tagged = { ...faces, raft: { ...raft, members }, clients: clients && { ...clients, cards: cards ?? [] } };
-  return clearOfTags({ ...scene, faces: tagged }, [...taken, ...raft.members.map(({ disc }) => disc.box)]);
+  return clearOfTags({ ...scene, faces: tagged }, taken);
 }
 
 /** The tags keep their places, so the trail's numbers and the tokens make way. */

@@ -54,8 +54,8 @@ const INSET = { glyph: 17.6, left: 32, right: 8 };
 const COLUMN_GAP = 8;
 const OPENER = { side: 24, room: 22.4 };
 const LEASE = { seconds: 41.6, wordsRoom: 70, bar: 8, gap: 4.8, padding: 6.4 };
-/** What the heading, and a live run's tools, leave of the heading's row. */
-const HEAD_WIDTH = { still: 100, live: 290 };
+/** The part of the heading's row that the title and a live run's tools take. */
+const LIVE_HEAD_WIDTH = 290;
 const GLYPHS: Partial<Record<Row["is"], GlyphName>> = { lease: "lease", watch: "eye", queue: "lock" };
 
 export function listFace(scene: SceneContent & Pick<TerminalScene, "table">): ListFace {
@@ -67,7 +67,7 @@ export function listFace(scene: SceneContent & Pick<TerminalScene, "table">): Li
   return {
     marks,
     menus: rest,
-    status: statusFace(scene, head.width - (hasControls ? HEAD_WIDTH.live : HEAD_WIDTH.still)),
+    status: statusFace(scene, hasControls ? head.width - LIVE_HEAD_WIDTH : rest.width),
     panel: { box, marks: [plate(box, { radius: PANEL_RADIUS, fill: "raised", edge: CARD_EDGE, shadow: "resting" })] },
   };
 }
