@@ -1,4 +1,5 @@
 /** How a user's own story is laid out for its readers. */
+import { linkAfter } from "../../fixtures/states.ts";
 import { storyLink } from "../embed/stories.ts";
 import { expect, test } from "../harness.ts";
 
@@ -35,4 +36,16 @@ test("the corner shows the title only while the headline does not", async ({ pag
   await page.getByRole("button", { name: /^Next/ }).click();
   await expect(headline).toHaveText(heading);
   await expect(corner).toHaveCSS("clip-path", "none");
+});
+
+test("a slide and the editor's preview have the steps of the picture's numbers", async ({ page }) => {
+  const story = { show: "stack", captions: [{ at: 4.5, heading: "Written" }] } as const;
+  const link = await linkAfter("run etcd services=off; at 4; type put a 1; at 5", undefined, story);
+  const steps = page.getByRole("list", { name: "Steps" });
+  await page.goto(`/?annotate#${link}`);
+  await expect(steps).toContainText("a majority commits");
+  await page.goto(`/?present#${link}`);
+  await expect(page.locator("[data-stands]")).toBeVisible();
+  await page.keyboard.press("ArrowRight");
+  await expect(steps).toContainText("a majority commits", { timeout: 20_000 });
 });

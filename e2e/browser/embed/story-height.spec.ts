@@ -1,5 +1,6 @@
 /** A story's embed in an article's column: its height, the place of its caption, and the controls that its options allow. */
 import { deflateRawSync } from "node:zlib";
+import { LEGEND_HEIGHTS } from "../../../app/views/picture/faces/legend.ts";
 import { expectCleanLayout } from "../layout/check.ts";
 import { linkAfter } from "../../fixtures/states.ts";
 import { unpack } from "../../stored/page-facts.mjs";
@@ -34,7 +35,8 @@ for (const width of [640, 800])
     expect(await height()).toBeLessThanOrEqual(680);
     const caption = (await frame.getByText(TEXT).boundingBox())!;
     const picture = (await frame.locator("[data-story-stack] > :last-child").boundingBox())!;
-    expect(Math.abs(picture.y - caption.y - caption.height)).toBeLessThan(12);
+    // Only the two rows of the steps stand between them.
+    expect(Math.abs(picture.y - LEGEND_HEIGHTS[2] - caption.y - caption.height)).toBeLessThan(12);
     await expect(frame.locator("[data-story-stack] > :last-child")).toHaveCSS("scale", "1");
   });
 

@@ -1,4 +1,7 @@
 import { createContext } from "react";
 
-/** A page must not load the picture for a story that lacks it. So it only offers a place for the picture's numbered steps. */
-export const StepsSlot = createContext<HTMLElement | null>(null);
+/**
+ * A page must not load the picture for a story that lacks it. So it only offers a place for the picture's numbered steps,
+ * which is null until it is mounted. Without a provider, the steps stand above the picture.
+ */
+export const StepsSlot = createContext<HTMLElement | null | undefined>(undefined);
