@@ -46,6 +46,8 @@ export async function bundleChunks(
         input: Object.fromEntries(Object.entries(entries).map(([name, path]) => [name, join(ROOT, path)])),
         // QuickJS's loader names its file by `import.meta`, but is given the bytes.
         checks: { pluginTimings: false, emptyImportMeta: false },
+        // A stack trace needs only the names, and not a comment with its path around every module.
+        experimental: { attachDebugInfo: "none" },
         treeshake: { moduleSideEffects: false },
         output: {
           format: platform === "node" ? "es" : "iife",

@@ -5,7 +5,10 @@ import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ONE_PUT } from "../../../engine/story/scripts/etcd/one-put.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
+import { scriptedRun } from "../../features/export/testing.ts";
 import { packLink } from "../../shared/link/link.ts";
+import { parseRequest, type ImageRequest } from "./arguments.ts";
+import { figureSvg } from "./figure.ts";
 import { find, type PictureRequest } from "./image-source.ts";
 
 const RUN = { spec: cluster(1, {}), commands: [], at: SECOND / 2, n: 1, hash: "0123456789abcdef" };
@@ -99,5 +102,25 @@ describe("a built-in story", () => {
   it("is drawn at its poster frame", async () => {
     const { clip, span } = await found("one-put", { still: true });
     expect([clip.staging?.opensMembers, span.to]).toEqual([true, 65 * MS]);
+  });
+});
+
+describe("--figure", () => {
+  const drawn = (source: string, ...flags: string[]) =>
+    figureSvg(parseRequest([source, "a.svg", "--figure", ...flags], "export") as ImageRequest);
+
+  it("drafts a built-in story's incident", async () => {
+    expect(await drawn("lease")).toMatch(/<title>After a crash of the lock’s holder, .*Simulated by Lockstep: etcd/);
+    expect(await drawn("lease", "--lang", "zh")).toContain("由 Lockstep 模拟");
+  });
+
+  it("keeps a story's own title and captions", async () => {
+    const run = await scriptedRun("run raft; at 0.1; crash n1; at 0.5");
+    const story = { title: "Our <outage>", captions: [{ at: 0.2, heading: "We noticed" }] };
+    expect(await drawn(await linkTo(run, { story }))).toMatch(/Our &#60;outage&#62;.*We noticed/);
+  });
+
+  it("says that a run without a fault has none", async () => {
+    await expect(drawn(await linkTo())).rejects.toThrow("This run has no fault");
   });
 });

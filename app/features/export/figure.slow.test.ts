@@ -140,7 +140,7 @@ describe("the first draft", () => {
 
   it("tells how Redis got two holders", async () => {
     const scripted = await ScriptedRun.of("run program=redis-token-published; at 1");
-    await stageCrash(scripted.player, lastSoundGrant(scripted.view)!);
+    await stageCrash(scripted.player, lastSoundGrant(scripted.view) as number);
     await scripted.do("at 20");
     const { figure } = await figureOfRun({
       spec: scripted.spec,
@@ -349,6 +349,7 @@ describe("as a story's view", () => {
     expect(chapter.scenes.every(({ isFigure }) => isFigure)).toBe(true);
     const figure = figureIn(replay, chapter.scenes, undefined, "en")!;
     const [early, whole] = [figure.zero + SECOND, figure.to].map((at) => stageBlock(STYLE, figure, 700, at));
+    expect(stageBlock(STYLE, figure, 1_000, figure.to).height).toBeLessThan(0.75 * whole!.height);
     expect(early!.height).toBe(whole!.height);
     expect(toMarkup(early!.draw(0))).not.toMatch(/is back|183 failed|leads term 2/);
     expect(toMarkup(whole!.draw(0))).toBe(toMarkup(stageBlock(STYLE, made.figure, 700, made.figure.to).draw(0)));

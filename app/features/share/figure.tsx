@@ -116,22 +116,6 @@ function FigureOfRun({
   return (
     <section className={css["figure"]} aria-label={messages.heading}>
       <h3>{messages.heading}</h3>
-      <div className={css["preview"]}>
-        {made && svg ? <img src={dataUrlOf(svg)} alt={made.figure.title} /> : null}
-        {result instanceof Error ? <p role="alert">{result.message}</p> : null}
-        {result === undefined ? <p>{messages.drawing}</p> : null}
-      </div>
-      {comparisons.length > 0 && (
-        <Select
-          label={messages.below}
-          value={String(place)}
-          options={[
-            { value: "-1", text: messages.nothing },
-            ...comparisons.map((one, i) => ({ value: String(i), text: one.name })),
-          ]}
-          onChange={(value) => setPlace(Number(value))}
-        />
-      )}
       <div className={css["actions"]}>
         {(["png", "svg"] as const).map((as) => (
           <Button key={as} disabled={!svg} onClick={() => void save(`${name}.${as}`, () => imageBlob(svg ?? "", as))}>
@@ -156,6 +140,22 @@ function FigureOfRun({
           onFocus={({ target }) => target.select()}
         />
       )}
+      {comparisons.length > 0 && (
+        <Select
+          label={messages.below}
+          value={String(place)}
+          options={[
+            { value: "-1", text: messages.nothing },
+            ...comparisons.map((one, i) => ({ value: String(i), text: one.name })),
+          ]}
+          onChange={(value) => setPlace(Number(value))}
+        />
+      )}
+      <div className={css["preview"]}>
+        {made && svg ? <img src={dataUrlOf(svg)} alt={made.figure.title} /> : null}
+        {result instanceof Error ? <p role="alert">{result.message}</p> : null}
+        {result === undefined ? <p>{messages.drawing}</p> : null}
+      </div>
       <p aria-live="polite">{status}</p>
     </section>
   );

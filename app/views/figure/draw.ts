@@ -6,7 +6,7 @@ import { type DrawStyle, svgDocument } from "../image/style.ts";
 import { widthOf } from "../image/text.ts";
 import { FIGURE_CAPTIONS_MAX, type Figure, type FigureCaption, headingIn } from "./figure.ts";
 import { legendBlock } from "./legend.ts";
-import { drawNumber, NUMBER_RADIUS, plotBlock } from "./plot.ts";
+import { comparedBlock, drawNumber, mainBlock, NUMBER_RADIUS, plotOf } from "./plot.ts";
 import { textAlternative } from "./text-alternative.ts";
 
 const WIDTH = 800;
@@ -37,12 +37,13 @@ function captionsBlock(style: DrawStyle, figure: Figure, { x, width }: Column): 
   );
 }
 
-const footerBlock = (style: DrawStyle, { footer }: Figure, column: Column): Block =>
-  paragraph(footer, column, { size: 11, fill: style["ink-2"] });
+const footerBlock = (style: DrawStyle, words: string, column: Column): Block =>
+  paragraph(words, column, { size: 11, fill: style["ink-2"] });
 
 export function figureImage(style: DrawStyle, figure: Figure): string {
   const column = { x: MARGIN, width: WIDTH - 2 * MARGIN };
   const rule: Block = { height: 1, draw: (top) => path(`M${column.x} ${top}h${column.width}`, stroke(style.line, 1)) };
+  const plot = plotOf(style, figure, column, figure.to);
   const head = [
     paragraph(figure.title, column, { size: 21, fill: style.ink, bold: true }),
     paragraph(figure.main.summary, column, { size: 13, fill: style["ink-2"] }),
@@ -51,16 +52,36 @@ export function figureImage(style: DrawStyle, figure: Figure): string {
     [
       space(8),
       stacked(head, 2),
-      plotBlock(style, figure, column, figure.captions, figure.to),
+      mainBlock(plot, figure, figure.captions),
+      ...comparedBlock(plot, figure),
       legendBlock(style, figure, column),
       rule,
       captionsBlock(style, figure, column),
-      footerBlock(style, figure, column),
+      footerBlock(style, figure.footer, column),
       space(4),
     ],
     11,
   );
   return svgDocument(style, WIDTH, Math.ceil(height), textAlternative(figure, style.lang), draw(0));
+}
+
+/** From this width, a stage has the compared run beside the subject, because a screen is wider than it is high. */
+const BESIDE_FROM = 900;
+const MAIN_SHARE = 0.58;
+
+function runsBlock(
+  style: DrawStyle,
+  figure: Figure,
+  column: Column,
+  captions: readonly FigureCaption[],
+  until: Micros,
+): Block {
+  const plotIn = (room: Column) => plotOf(style, figure, room, until);
+  if (figure.compared === undefined || column.width < BESIDE_FROM)
+    return stacked([mainBlock(plotIn(column), figure, captions), ...comparedBlock(plotIn(column), figure)], 4);
+  const left = { x: column.x, width: MAIN_SHARE * column.width };
+  const right = { x: left.x + left.width + MARGIN, width: column.width - left.width - MARGIN };
+  return sideBySide([mainBlock(plotIn(left), figure, captions), ...comparedBlock(plotIn(right), figure)]);
 }
 
 /** The figure as far as the run has got. Its size is that of the whole, so that nothing moves as it grows. */
@@ -83,10 +104,10 @@ export function stageBlock(style: DrawStyle, figure: Figure, width: number, unti
   };
   return stacked(
     [
-      plotBlock(style, figure, column, reached.slice(first), until),
+      runsBlock(style, figure, column, reached.slice(first), until),
       legendBlock(style, figure, column),
       flowed(listed.filter(({ at }) => at < figure.to).map(itemOf), column, 10),
-      footerBlock(style, figure, column),
+      footerBlock(style, figure.shortFooter, column),
     ],
     6,
   );

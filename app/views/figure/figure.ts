@@ -50,6 +50,8 @@ export interface Figure extends TimeSpan {
   readonly compared?: Panel & { readonly name: string };
   readonly captions: readonly FigureCaption[];
   readonly footer: string;
+  /** For a stage, whose page has the settings. */
+  readonly shortFooter: string;
 }
 
 export interface FigureSource {
@@ -87,7 +89,7 @@ export function figureOf(
       },
     }),
     captions: captions.map(({ at, heading, text = "" }, i) => ({ n: i + 1, at: inMicros(at), heading, text })),
-    footer: footerOf(source),
+    ...footersOf(source),
   };
 }
 
@@ -108,22 +110,25 @@ function comparedPanel(source: RowSource, { from, to }: TimeSpan): Panel {
   return panelOf(own, episode, [leaderGroup(own), writesGroup(own), holderGroup(own)]);
 }
 
-function footerOf(source: RowSource): string {
+function footersOf(source: RowSource): Pick<Figure, "footer" | "shortFooter"> {
   const { subject, episode, lang } = source;
   const words = FIGURE_MESSAGES[lang];
   const { config } = subject.spec;
   const { leftOut } = clientsOf(source);
   const faults = faultsOf(subject).length - episode.faults.length;
-  return [
-    words.simulated(settingsOf(subject, lang).join(words.comma)),
-    (config.etcd?.writer ?? config.lab?.setup?.writer) && words.writer,
+  const settings = settingsOf(subject, lang);
+  const limits = [
     subject.account.isEnsemble && words.ensemble,
     words.origin,
     faults > 0 && words.moreFaults(faults),
     leftOut > 0 && words.moreClients(leftOut),
-  ]
-    .filter(Boolean)
-    .join(words.space);
+  ];
+  const writer = (config.etcd?.writer ?? config.lab?.setup?.writer) && words.writer;
+  const joined = (...all: (string | false | undefined)[]): string => all.filter(Boolean).join(words.space);
+  return {
+    footer: joined(words.simulated(settings.join(words.comma)), writer, ...limits),
+    shortFooter: joined(words.simulated(settings[0] ?? ""), ...limits),
+  };
 }
 
 function settingsOf({ spec: { seed, config }, account }: Subject, lang: Lang): string[] {

@@ -11,7 +11,7 @@ import { text, type TextStyle, widthOf, wrap } from "../image/text.ts";
 import type { Figure, FigureCaption, Panel } from "./figure.ts";
 import type { FigureBand, Row, RowGroup } from "./rows.ts";
 
-interface Plot extends Column {
+export interface Plot extends Column {
   readonly style: DrawStyle;
   readonly axis: TimeAxis;
   /** The right edge of the names. */
@@ -36,7 +36,7 @@ function nameType(style: DrawStyle, row: Row): TextStyle {
   return { size: 12, fill: row.is === "writes" && row.kind === "failed-writes" ? style.danger : style["ink-2"] };
 }
 
-function plotOf(style: DrawStyle, figure: Figure, column: Column, until: Micros): Plot {
+export function plotOf(style: DrawStyle, figure: Figure, column: Column, until: Micros): Plot {
   const groups = [...figure.main.groups, ...(figure.compared?.groups ?? [])];
   const widths = groups.flatMap(({ site = "", rows }) => [
     widthOf(site, { size: 12 }),
@@ -147,17 +147,15 @@ function numberPlaces({ axis, x, width }: Plot, captions: readonly FigureCaption
   });
 }
 
+function ticksBlock({ style, axis }: Plot, zero: Micros): Block {
+  const [left, right] = [axis.xOf(axis.from), axis.xOf(axis.to)];
+  const sinceFault = linearAxis({ from: axis.from - zero, to: axis.to - zero }, left, right - left);
+  return { height: 24, draw: (top) => drawTicks(style, sinceFault, top + 1) };
+}
+
 /** @param captions those that get a number above the rows */
-export function plotBlock(
-  style: DrawStyle,
-  figure: Figure,
-  column: Column,
-  captions: readonly FigureCaption[],
-  until: Micros,
-): Block {
-  const plot = plotOf(style, figure, column, until);
-  const { axis } = plot;
-  const { zero, main, compared } = figure;
+export function mainBlock(plot: Plot, figure: Figure, captions: readonly FigureCaption[]): Block {
+  const { style, axis } = plot;
   const marked = captions.filter(({ at }) => at < figure.to);
   const places = numberPlaces(plot, marked);
   const head = 2 * NUMBER_RADIUS + 7;
@@ -167,20 +165,17 @@ export function plotBlock(
       const stem = path(`M${x} ${y}L${axis.xOf(at)} ${top}v${height}`, stroke(style.mark, 1));
       return [stem, drawNumber(style, n, x, y)];
     });
-  const sinceFault = linearAxis(
-    { from: axis.from - zero, to: axis.to - zero },
-    axis.xOf(axis.from),
-    axis.xOf(axis.to) - axis.xOf(axis.from),
-  );
-  const comparison = compared && [
-    paragraph(compared.name, column, { size: 13.5, fill: style.ink, bold: true }),
-    shownIf(until >= figure.to, paragraph(compared.summary, column, { size: 12, fill: style["ink-2"] })),
+  return stacked([space(head), panelBlock(plot, figure.main, numbers), ticksBlock(plot, figure.zero)]);
+}
+
+export function comparedBlock(plot: Plot, { compared, to, zero }: Figure): Block[] {
+  const { style, until } = plot;
+  if (compared === undefined) return [];
+  const blocks = [
+    paragraph(compared.name, plot, { size: 13.5, fill: style.ink, bold: true }),
+    shownIf(until >= to, paragraph(compared.summary, plot, { size: 12, fill: style["ink-2"] })),
     panelBlock(plot, compared, () => null),
+    ticksBlock(plot, zero),
   ];
-  return stacked([
-    space(head),
-    panelBlock(plot, main, numbers),
-    { height: 28, draw: (top) => drawTicks(style, sinceFault, top + 1) },
-    ...(comparison ?? []),
-  ]);
+  return [stacked(blocks)];
 }

@@ -72,7 +72,7 @@ test("captions are added, moved, undone and kept over a reload, and readers see 
   await expect(notes.getByText("Wait for questions.")).toBeVisible();
 });
 
-test("a first draft of Redis's two holders ends on them, and its offline file opens on them", async ({ page }, {
+test("a first draft of Redis's two holders ends on their figure, and its offline file opens on it", async ({ page }, {
   outputDir,
 }) => {
   await page.goto(`/${storedBy("engine-12").storedLink("redis-before-the-copy")}`);
@@ -80,13 +80,14 @@ test("a first draft of Redis's two holders ends on them, and its offline file op
   await chooseInMenu(page, "Annotate");
   await expect(page.getByLabel("End (s)")).toHaveValue("0.821");
   await button(page, /^Write a first draft/).click();
+  await expect(page.getByLabel("Your title")).toHaveValue(/two clients claimed the lock/);
   await button(page, "Use as poster").click();
   await expect(button(page, "Poster at 0.821 s")).toBeHidden();
   await button(page, "Undo").click();
-  await expect(button(page, /A and B both think they hold the lock\. Poster/)).toBeVisible();
+  await expect(button(page, /Cost: two clients claimed the lock.* Poster/)).toBeVisible();
   await page.goto(pathToFileURL(await download(page, /^Download as HTML/, outputDir)).href);
-  await expect(page.locator("[aria-live]").getByText("A and B both think they hold the lock.")).toBeVisible();
-  await expect(page.locator("[data-card]").filter({ hasText: "I have the lock" })).toHaveCount(2);
+  await expect(page.locator("[aria-live]").getByText(/^Cost: two clients claimed the lock/)).toBeVisible();
+  await expect(page.locator("[data-figure]")).toHaveAccessibleName(/A: holds it.*wrongly thinks it holds it/s);
 });
 
 test("a built-in story is a starting point, and its file opens again or names its mistake", async ({ page }, {

@@ -41,7 +41,8 @@ export function faultMoment({ fault, faults }: Episode, account: Account): Happe
 function siteShare({ kind, at }: Fault, { spans, servers }: Account): Localized | false {
   const lost = spans.filter((span) => span.site !== undefined && span.from === at && servers.includes(span.process));
   const [part, all] = [lost.length, servers.length];
-  return kind === "site" && [`It has ${part} of the ${all} members.`, `${all} 个成员中有 ${part} 个在那里。`];
+  const have = new Set(lost.map(({ site }) => site)).size > 1 ? "Together they have" : "It has";
+  return kind === "site" && [`${have} ${part} of the ${all} members.`, `${all} 个成员中有 ${part} 个在那里。`];
 }
 
 function silenceOf({ kind, process }: Fault, { cost }: Account): Localized | false {

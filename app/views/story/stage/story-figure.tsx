@@ -1,4 +1,5 @@
 /** The incident's figure as a story's stage. It grows as the run plays. */
+import { greatest } from "d3-array";
 import { useMemo } from "react";
 import { useReplayPlayback, useReplayState } from "../../../playback/replay/use.ts";
 import { toMarkup } from "../../../shared/draw/svg.ts";
@@ -18,6 +19,8 @@ import css from "./story-figure.module.css";
 const STEPS = 240;
 /** In pixels. A wider room enlarges the figure, instead of stretching its axis. */
 const WIDTH_MAX = 960;
+const WIDTH_MIN = 300;
+const WIDENINGS = [1, 1.1, 1.2, 1.35, 1.5, 1.7, 2, 2.5, 3];
 
 export function StoryFigure() {
   const { lang } = useStoryStrings();
@@ -39,10 +42,16 @@ function GrowingFigure({ figure, style }: { readonly figure: Figure; readonly st
       ...[...figure.captions, { at: figure.to }].flatMap((one) => (one.at <= at ? one.at : [])),
     ),
   );
-  const usual = Math.min(WIDTH_MAX, Math.max(300, room.width * 16));
-  const least = useMemo(() => stageBlock(style, figure, usual, figure.to).height, [style, figure, usual]);
-  // A room that is too low scales the figure down, and the axis then takes the width that this frees.
-  const width = Math.max(usual, room.height > 0 ? (least * room.width) / room.height : 0);
+  const usual = Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, room.width * 16));
+  // A room that is too low scales the figure down, and a wider layout then makes better use of it.
+  const sizes = useMemo(
+    () =>
+      WIDENINGS.map((by) => ({ width: by * usual, height: stageBlock(style, figure, by * usual, figure.to).height })),
+    [style, figure, usual],
+  );
+  const least = sizes[0]?.height ?? 0;
+  const { width = usual } =
+    greatest(sizes, (size) => Math.min(room.width / size.width, room.height / size.height)) ?? {};
   const { height, draw } = stageBlock(style, figure, width, until);
   const label = useMemo(() => textAlternative(figure, style.lang), [figure, style]);
   return (
