@@ -33,6 +33,7 @@ test("Share draws an incident above its cure, and the editor's story keeps both"
 
 test("a client's new name goes into the first draft, but not into a reworded caption", async ({ page }) => {
   await page.goto(`/#${await linkAfter("run deadline=off; at 0.5; pause A; at 15; resume A; at 17")}`);
+  await expect(page.getByText("17.000")).toBeVisible();
   await press(page, "Share");
   await press(page, "Edit its words and names");
   await page.getByLabel("Heading").fill("A stops for a garbage collection");
