@@ -3,10 +3,9 @@ export { worstMembers } from "../story/postmortem/cost.ts";
 export { costSummary, incidentDraft } from "../story/postmortem/draft.ts";
 export { type Episode, hitsServers, mainEpisode, wholeEpisode } from "../story/postmortem/episode.ts";
 export { faultsOf, linkFaultsAt } from "../story/postmortem/faults.ts";
-export { closedAt, united } from "../story/postmortem/harm.ts";
+export { closedAt, hasRaft, united } from "../story/postmortem/harm.ts";
 export {
   type ComparedSubject,
-  hasRaft,
   type Subject,
   subjectOf,
   subjectSince,

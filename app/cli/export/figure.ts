@@ -2,7 +2,7 @@
 import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { runPlot } from "../../../engine/story/run-plot.ts";
 import { SECOND } from "../../../engine/index.ts";
-import { choiceFor, type FigureRun, makeFigure } from "../../features/export/figure.ts";
+import { choiceFor, type FigureRun, makeFigure } from "../../features/figure/figure.ts";
 import { figureImage } from "../../views/figure/draw.ts";
 import { drawStyleOf } from "../../views/image/style.ts";
 import type { ImageRequest } from "./arguments.ts";

@@ -5,7 +5,7 @@ import { ALL_SYSTEMS } from "../../../engine/run/systems.ts";
 import { recordingAt } from "../../../engine/story/record-replay.ts";
 import { ONE_PUT } from "../../../engine/story/scripts/etcd/one-put.ts";
 import { ETCD } from "../../../engine/story/scripts/etcd/parts.ts";
-import { scriptedRun } from "../../features/export/testing.ts";
+import { scriptedRun } from "../../features/figure/testing.ts";
 import { packLink } from "../../shared/link/link.ts";
 import { parseRequest, type ImageRequest } from "./arguments.ts";
 import { figureSvg } from "./figure.ts";

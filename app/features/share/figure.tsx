@@ -14,7 +14,7 @@ import { useAsync } from "../../shared/ui/use-async.ts";
 import { figureImage } from "../../views/figure/draw.ts";
 import { textAlternative } from "../../views/figure/text-alternative.ts";
 import { drawStyleOf } from "../../views/image/style.ts";
-import { choiceFor, type FigureChoice, type FigureRun, makeFigure } from "../export/figure.ts";
+import { choiceFor, type FigureChoice, type FigureRun, makeFigure } from "../figure/figure.ts";
 import { imageBlob } from "../export/image.ts";
 import css from "./figure.module.css";
 import { fileNameOf, isOwnStory } from "./files.ts";

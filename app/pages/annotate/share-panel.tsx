@@ -2,7 +2,7 @@
 import { useCallback, useRef } from "react";
 import { faultsOf } from "../../../engine/api/postmortem.ts";
 import { present, RUN_FILE_ENDING } from "../../../engine/index.ts";
-import { makeFigure } from "../../features/export/figure.ts";
+import { makeFigure } from "../../features/figure/figure.ts";
 import { imageBlob } from "../../features/export/image.ts";
 import { fileNameOf, htmlFile, runFile } from "../../features/share/files.ts";
 import { MESSAGES as SHARE_MESSAGES } from "../../features/share/messages.ts";

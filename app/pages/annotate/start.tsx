@@ -72,7 +72,9 @@ export async function startEditor(root: HTMLElement, run: SharedRun, bundle: Sto
     });
     editor.store.subscribe(({ isSaved }) => setUnsaved(drafts, isSaved === false));
     restore(editor);
-    const first = editor.state.draft.captions[0];
+    const { captions, show: view } = editor.state.draft;
+    // A figure is whole only at its last caption.
+    const first = captions.at(view === "figure" ? -1 : 0);
     if (first !== undefined) editor.select(first.id);
     page?.unmount();
     page = renderRoot(

@@ -67,7 +67,6 @@ export function figureImage(style: DrawStyle, figure: Figure): string {
 
 /** From this width, a stage has the compared run beside the subject, because a screen is wider than it is high. */
 const BESIDE_FROM = 900;
-const MAIN_SHARE = 0.58;
 
 function runsBlock(
   style: DrawStyle,
@@ -79,8 +78,8 @@ function runsBlock(
   const plotIn = (room: Column) => plotOf(style, figure, room, until);
   if (figure.compared === undefined || column.width < BESIDE_FROM)
     return stacked([mainBlock(plotIn(column), figure, captions), ...comparedBlock(plotIn(column), figure)], 4);
-  const left = { x: column.x, width: MAIN_SHARE * column.width };
-  const right = { x: left.x + left.width + MARGIN, width: column.width - left.width - MARGIN };
+  const left = { x: column.x, width: (column.width - MARGIN) / 2 };
+  const right = { x: left.x + left.width + MARGIN, width: left.width };
   return sideBySide([mainBlock(plotIn(left), figure, captions), ...comparedBlock(plotIn(right), figure)]);
 }
 

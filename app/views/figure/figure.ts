@@ -131,7 +131,9 @@ function footersOf(source: RowSource): Pick<Figure, "footer" | "shortFooter"> {
   };
 }
 
-function settingsOf({ spec: { seed, config }, account }: Subject, lang: Lang): string[] {
+function settingsOf(subject: Subject, lang: Lang): string[] {
+  const { spec, account } = subject;
+  const { seed, config } = spec;
   const words = FIGURE_MESSAGES[lang];
   const time = (span: Micros): string => inLang(roughTime(span), lang);
   const { tick, heartbeatTicks, electionTicks } = timingOf(config);
@@ -140,7 +142,7 @@ function settingsOf({ spec: { seed, config }, account }: Subject, lang: Lang): s
     : config.system === "etcd"
       ? `etcd ${config.etcd?.release ?? NEWEST}`
       : "Raft";
-  const hasTimers = !account.isEnsemble && hasRaft(account);
+  const hasTimers = !account.isEnsemble && hasRaft(subject);
   const distances = config.topology?.sites.flatMap(({ latencies }) => latencies) ?? [];
   return [
     system,

@@ -7,6 +7,7 @@ import type { DrawStyle } from "../image/style.ts";
 import { text, widthOf } from "../image/text.ts";
 import type { Figure } from "./figure.ts";
 import { FIGURE_MESSAGES } from "./messages.ts";
+import { withUpLine } from "./plot.ts";
 
 const SAMPLE = { width: 20, height: 11 };
 
@@ -37,7 +38,7 @@ export function legendBlock(style: DrawStyle, figure: Figure, column: Column): B
               kind === "failure" ? 5 : ["down", "value", "accepted", "stale-write", "undecided"].includes(kind) ? 2 : 0;
             return [
               kind === "up"
-                ? drawLane(style, [], axis, y, 0)
+                ? drawLane(withUpLine(style), [], axis, y, 0)
                 : drawBands(style, [{ kind, from, to: 10, label: "" }], axis, y, SAMPLE.height),
               text(words, x + SAMPLE.width + 6, y, type),
             ];

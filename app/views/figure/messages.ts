@@ -72,7 +72,6 @@ const EN = {
   tooMany: (count: number, limit: number) =>
     `A figure holds at most ${limit} captions, and this story has ${count}. Remove ${count - limit} in the editor.`,
   noFault: "This story has no fault between its start and its end, so it has no figure.",
-  branch: (n: number) => `Branch ${n}`,
   rowSpan: (what: string, from: string, to: string) => `${what} from ${from} to ${to}`,
   rowMore: (count: number) => `and ${count} more`,
 };
@@ -145,7 +144,6 @@ const ZH: typeof EN = {
   tooMany: (count, limit) =>
     `一张图最多容纳 ${limit} 条说明，而这个故事有 ${count} 条。请在编辑器中删除 ${count - limit} 条。`,
   noFault: "这个故事的起点和终点之间没有故障，所以没有事故图。",
-  branch: (n) => `分支 ${n}`,
   rowSpan: (what, from, to) => `${from} 到 ${to} ${what}`,
   rowMore: (count) => `另有 ${count} 段`,
 };

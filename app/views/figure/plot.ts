@@ -70,6 +70,9 @@ function shownBands({ axis, until }: Plot, bands: readonly FigureBand[], height:
     });
 }
 
+/** A lane's line means that its process is up, so it is stronger than a mere rule. */
+export const withUpLine = (style: DrawStyle): DrawStyle => ({ ...style, line: style["line-strong"] });
+
 function rowBlock(plot: Plot, row: Row): Block {
   const { style, axis, edge, x, until } = plot;
   const [size, pitch] = SIZES[row.is];
@@ -86,7 +89,7 @@ function rowBlock(plot: Plot, row: Row): Block {
     );
     if (row.is !== "writes") {
       const bands = shownBands(plot, row.bands, size);
-      return [name, (row.is === "lane" ? drawLane : drawBands)(style, bands, axis, y, size)];
+      return [name, (row.is === "lane" ? drawLane : drawBands)(withUpLine(style), bands, axis, y, size)];
     }
     const [marks, remarks] = [row.kind, "remark"].map((kind) =>
       writeBands(plot, row).filter((band) => band.kind === kind),

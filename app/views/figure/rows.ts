@@ -11,7 +11,7 @@ import {
   worstMembers,
 } from "../../../engine/api/postmortem.ts";
 import type { TimeSpan } from "../../../engine/api/replay.ts";
-import { type Account, type Micros, nameIn, type ProcessId } from "../../../engine/index.ts";
+import { type Account, type Micros, nameIn, type ProcessId, systemOfRun } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { inLang } from "../../i18n/messages.ts";
 import type { BandKind } from "../../shared/draw/band-kinds.ts";
@@ -184,11 +184,11 @@ export function leaderGroup(source: RowSource): RowGroup {
       ? { ...band, shorter: leader ? nameIn(subject.account, leader, "short") : "" }
       : [];
   });
-  return { rows: [{ is: "lane", name: FIGURE_MESSAGES[lang].rows.leader, bands }] };
+  return { rows: [{ is: "lane", name: FIGURE_MESSAGES[lang].rows.leader, bands }, ...networkRows(source)] };
 }
 
 function networkRows({ subject: { account }, episode, lang }: RowSource): Row[] {
-  const faults = [...account.spans.filter(({ kind }) => kind === "cut" || kind === "down"), ...account.cost.slowLinks];
+  const faults = [...account.spans.filter(({ kind }) => kind === "cut"), ...account.cost.slowLinks];
   const changes = faults
     .flatMap(({ from, to }) => [from, to ?? from])
     .filter((at) => episode.from < at && at < episode.to);
@@ -285,8 +285,10 @@ function lockGroup(source: RowSource, clients: readonly Row[][]): RowGroup {
     ...(bands.some(({ kind }) => kind !== "undecided") ? [{ is: "lane", name, bands } as const] : []),
   ];
   // A user's program chooses its own TTL, and some locks have none.
+  const leased = account.holds.findLast(({ leases }) => leases?.[0]?.span)?.leases?.[0]?.span;
+  const { lab } = spec.config;
   const ttl =
-    account.subject === "lock" && account.holds.findLast(({ leases }) => leases?.[0]?.span)?.leases?.[0]?.span;
-  const heading = ttl && spec.config.lab ? words.lock(inLang(roughTime(ttl), lang)) : words.clients;
+    account.subject === "lock" && (leased ?? (systemOfRun(spec) === "redis" && !lab?.source && lab?.params.ttl));
+  const heading = ttl ? words.lock(inLang(roughTime(ttl), lang)) : words.clients;
   return { rows: rows.length === 0 ? [] : [{ is: "heading", name: heading }, ...rows] };
 }

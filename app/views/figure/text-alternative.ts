@@ -1,20 +1,24 @@
 import type { Lang } from "../../i18n/lang.ts";
-import { BAND_LOOKS } from "../../shared/draw/band-kinds.ts";
+import { BAND_LOOKS, type BandKind } from "../../shared/draw/band-kinds.ts";
 import { type Figure, headingIn, timeIn } from "./figure.ts";
 import { FIGURE_MESSAGES } from "./messages.ts";
 import type { Row } from "./rows.ts";
 
-/** A row with more bands than this says how many it leaves out. */
-const BANDS_MAX = 4;
+/** A row with more bands than this leaves out the routine ones first, and says how many. */
+const BANDS_MAX = 10;
+const ROUTINE: ReadonlySet<BandKind> = new Set(["waiting", "candidate", "undecided", "accepted", "working"]);
 
 function rowText(figure: Figure, row: Row, lang: Lang): string | [] {
   const words = FIGURE_MESSAGES[lang];
   if (row.is === "heading") return `${row.name}:`;
   if (row.is === "writes") return `- ${[row.nameFor(row.times.length), row.remark].filter(Boolean).join(words.comma)}`;
   const time = (at: number): string => timeIn(figure, Math.min(figure.to, Math.max(figure.from, at)), lang);
-  const bands = row.bands.filter(({ label }) => label !== "").sort((a, b) => a.from - b.from);
+  const bands = row.bands
+    .filter(({ label }) => label !== "")
+    .sort((a, b) => Number(ROUTINE.has(a.kind)) - Number(ROUTINE.has(b.kind)) || a.from - b.from);
   const told = bands
     .slice(0, BANDS_MAX)
+    .sort((a, b) => a.from - b.from)
     .map(({ kind, label, from, to }) =>
       kind === "down" || BAND_LOOKS[kind].sign === undefined
         ? words.rowSpan(label, time(from), time(to))

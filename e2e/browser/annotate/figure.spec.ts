@@ -19,6 +19,10 @@ test("Share draws an incident above its cure, and the editor's story keeps both"
   expect(readFileSync(await download(page, /^Save as SVG/, outputDir), "utf8")).toContain("Cure: Shut the slow member");
 
   await press(page, "Edit its words and names");
+  await expect(page.locator("[data-figure]")).toContainText("is fast again");
+  await button(page, /disk slows down\. \d/)
+    .first()
+    .click();
   await page.getByLabel("Heading").fill("The EBS volume runs out of credits");
   await expect(page.locator("[data-figure]")).toContainText("0 s · The EBS volume runs out of credits");
   const png = readFileSync(await download(page, /^Save the figure/, outputDir));
@@ -36,10 +40,10 @@ test("a client's new name goes into the first draft, but not into a reworded cap
   await expect(page.getByText("17.000")).toBeVisible();
   await press(page, "Share");
   await press(page, "Edit its words and names");
-  await page.getByLabel("Heading").fill("A stops for a garbage collection");
+  await page.getByLabel("Heading").fill("A overwrote an invoice");
   await page.getByText("Names", { exact: true }).click();
   await page.getByLabel("Client A").pressSequentially("billing");
   await expect(button(page, /billing’s lock expires/).first()).toBeVisible();
-  await expect(page.getByLabel("Heading")).toHaveValue("A stops for a garbage collection");
+  await expect(page.getByLabel("Heading")).toHaveValue("A overwrote an invoice");
   await expect(page.locator("[data-figure]")).toHaveAccessibleName(/- billing: holds it/);
 });

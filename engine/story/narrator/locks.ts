@@ -76,6 +76,20 @@ function hasExpired(name: string, account: Account): Localized {
   return [`${name}’s ${what} has expired.`, `${name} 的${whatZh}已过期。`];
 }
 
+/** A stale write to a counter undoes every increment since its read. Any other counts as one lost update. */
+export function updatesUndoneBy(event: number, { writes }: Account): number {
+  const accepted = writes.filter(({ fate }) => fate !== "refused");
+  const place = accepted.findIndex((write) => write.event === event);
+  const [before, own] = [accepted[place - 1]?.count, accepted[place]?.count];
+  return before && own ? Math.max(1, before.value + 1 - own.value) : 1;
+}
+
+function lostTitle(name: string, value: number, lost: number): Localized {
+  return lost === 1
+    ? [`${name} writes ${value}, and an increment is lost.`, `${name} 写入 ${value}，一次自增丢失了。`]
+    : [`${name} writes ${value}, and ${lost} increments are lost.`, `${name} 写入 ${value}，${lost} 次自增丢失了。`];
+}
+
 export const LOCKS = {
   "lock-taken": ({ name, who, account, nameOf, figures: { token, expired } }) => ({
     title: [`${name} gets ${goalName(account)[0]}.`, `${name} 拿到了${goalName(account)[1]}。`],
@@ -207,8 +221,8 @@ export const LOCKS = {
     rank: "routine",
     highlight: "file",
   }),
-  "counter-stale": ({ name, who, nameOf, figures: { value, expected, victim } }) => ({
-    title: [`${name} writes ${value}, and an increment is lost.`, `${name} 写入 ${value}，一次自增丢失了。`],
+  "counter-stale": ({ name, who, event, account, nameOf, figures: { value, expected, victim } }) => ({
+    title: lostTitle(name, Number(value), updatesUndoneBy(event, account)),
     text: [
       `${nameOf(victim)} wrote after ${name} had read the counter. It should be ${expected}.`,
       `${name} 读取计数器之后，${nameOf(victim)} 写入过。计数器本应是 ${expected}。`,

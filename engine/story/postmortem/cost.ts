@@ -5,10 +5,11 @@ import { type Account, holdAt, leaderAt, nameIn } from "../../trace/account.ts";
 import type { EndedWrite } from "../../trace/cost.ts";
 import { covers } from "../../trace/spans.ts";
 import { SLOW_WRITE, times } from "../narrator/incidents.ts";
+import { updatesUndoneBy } from "../narrator/locks.ts";
 import { goalName, sentences } from "../narrator/narration.ts";
-import { capitalized, listed, roughTime, sentence } from "../narrator/phrases.ts";
+import { capitalized, listed, duration, sentence } from "../narrator/phrases.ts";
 import type { Localized } from "../story.ts";
-import { type Episode, hitsServers, settlingTimeOf, ttlOf } from "./episode.ts";
+import { type Episode, hitsServers, settlingTimeOf, ttlOf, writesSettleIn } from "./episode.ts";
 import { closedAt, type Harm, totalOf, wasHeldUp } from "./harm.ts";
 import type { Subject } from "./subject.ts";
 
@@ -30,10 +31,11 @@ const violation: Costing = ({ harm }) =>
   harm.brokenAt !== undefined && { clause: ["a Raft invariant was violated", "Raft 的不变式被破坏"] };
 
 const lostUpdate: Costing = ({ harm: { stale } }, account) => {
+  const lost = stale.reduce((sum, { event }) => sum + updatesUndoneBy(event, account), 0);
   const [en, zh] = listed([...new Set(stale.map(({ client }) => nameIn(account, client, "title")))]);
   return (
     stale.length > 0 && {
-      clause: [stale.length === 1 ? "an update was lost" : "updates were lost", "更新丢失"],
+      clause: [lost === 1 ? "an update was lost" : `${lost} updates were lost`, `${lost} 次更新丢失`],
       detail: [
         `${counted(stale.length, "write")} by ${en} undid newer work.`,
         `${zh} 的 ${stale.length} 次写入覆盖了更新的数据。`,
@@ -43,7 +45,7 @@ const lostUpdate: Costing = ({ harm: { stale } }, account) => {
 };
 
 const twoHolders: Costing = ({ harm: { overlaps }, to }, account) => {
-  const [[en, zh], [goal, goalZh]] = [roughTime(totalOf(closedAt(to, overlaps))), goalName(account)];
+  const [[en, zh], [goal, goalZh]] = [duration(totalOf(closedAt(to, overlaps))), goalName(account)];
   const [least, leastZh] = overlaps.some((overlap) => overlap.to === null) ? ["at least ", "至少 "] : ["", ""];
   return (
     overlaps.length > 0 && {
@@ -57,7 +59,7 @@ const twoHolders: Costing = ({ harm: { overlaps }, to }, account) => {
 
 const stall: Costing = ({ harm: { incident } }) => {
   const { stalls, stalledFor } = incident;
-  const [time, timeZh] = roughTime(stalledFor);
+  const [time, timeZh] = duration(stalledFor);
   const isOpen = stalls.at(-1)?.to === null;
   const en = `for ${isOpen ? "at least " : ""}${time}${stalls.length > 1 ? " in all" : ""}`;
   const zh = `${stalls.length > 1 ? "累计" : ""}停滞${isOpen ? "至少" : ""} ${timeZh}`;
@@ -74,7 +76,7 @@ const failedWrites: Costing = ({ harm: { failures, incident } }, account) => {
   const worst = worstMembers(failures, account);
   const sent = failures.filter(({ member }) => worst.some((id) => id === member)).length;
   const [names, namesZh] = listed(worst.map((id) => nameIn(account, id, "title")));
-  const some = (part: number): string => (count === 1 ? "It" : part === count ? "All" : `${part} of them`);
+  const some = (part: number): string => (count === 1 ? "It" : part === count ? "All" : `${part} of the ${count}`);
   return (
     count > 0 && {
       clause: [`${counted(count, "write")} failed`, `${count} 次写入失败`],
@@ -107,7 +109,7 @@ const lostLock: Costing = ({ harm: { losses } }, account) => {
 };
 
 const idleLock: Costing = ({ harm: { idle }, to }) => {
-  const [en, zh] = roughTime(totalOf(closedAt(to, idle)));
+  const [en, zh] = duration(totalOf(closedAt(to, idle)));
   const [least, leastZh] = idle.at(-1)?.to === null ? ["at least ", "至少"] : ["", ""];
   return (
     idle.length > 0 && {
@@ -142,7 +144,7 @@ const wasPrimary = ({ spans }: Account, id: ProcessId, at: Micros): boolean =>
 /** An outage whose length is not measured as a stall. */
 const vacancy: Costing = ({ harm: { outages, incident }, to }, { isEnsemble }) => {
   if (outages.length === 0 || incident.stalls.length > 0) return false;
-  const [en, zh] = roughTime(totalOf(closedAt(to, outages)));
+  const [en, zh] = duration(totalOf(closedAt(to, outages)));
   const isOpen = outages.at(-1)?.to === null;
   if (isEnsemble) return isOpen && { clause: ["no write could commit", "写入无法提交"] };
   return {
@@ -152,7 +154,7 @@ const vacancy: Costing = ({ harm: { outages, incident }, to }, { isEnsemble }) =
 
 /** A stall explains slow writes by itself. */
 const slowWrites: Costing = ({ harm: { incident } }) => {
-  const [en, zh] = roughTime(incident.slowestWrite);
+  const [en, zh] = duration(incident.slowestWrite);
   return (
     incident.stalls.length === 0 &&
     incident.slowestWrite > SLOW_WRITE && { clause: [`writes took as long as ${en}`, `写入耗时可达 ${zh}`] }
@@ -168,18 +170,10 @@ function failuresOutlast({ failures, incident }: Harm): boolean {
 /** The largest first. Empty if the episode has cost nothing. */
 export function costsOf(episode: Episode, account: Account): Cost[] {
   const ofWrites = failuresOutlast(episode.harm) ? [failedWrites, stall] : [stall, failedWrites];
-  const all = [
-    violation,
-    lostUpdate,
-    twoHolders,
-    ...ofWrites,
-    idleLock,
-    lostLock,
-    refusals,
-    vacancy,
-    newLeader,
-    slowWrites,
-  ];
+  // A lock that has no server at all is unused for that reason.
+  const ofLock =
+    episode.harm.outages.at(-1)?.to === null ? [vacancy, idleLock, lostLock] : [idleLock, lostLock, vacancy];
+  const all = [violation, lostUpdate, twoHolders, ...ofWrites, ...ofLock, refusals, newLeader, slowWrites];
   return all.map((costing) => costing(episode, account)).filter((cost) => cost !== false);
 }
 
@@ -188,7 +182,8 @@ export function sparedIn(episode: Episode, subject: Subject): Cost[] {
   const { harm, faults, to } = episode;
   const { account } = subject;
   const from = faults[0]?.at ?? to;
-  const isAtRisk = hitsServers(faults, account);
+  // Writes that are still under way may yet fail, and a leader may yet fall.
+  const isAtRisk = hitsServers(faults, account) && subject.to - (faults.at(-1)?.at ?? to) >= writesSettleIn(subject);
   const hasWrites = account.cost.writes.some(({ askedAt, at }) => from <= askedAt && at <= to);
   const wasContested = harm.overlaps.length > 0 && harm.overlaps.every((overlap) => overlap.to !== null);
   const leader = leaderAt(account, from - 1);
@@ -223,7 +218,7 @@ function keptLock({ harm, faults, to }: Episode, subject: Subject): Cost | false
 /** Says so if the run ends before the last fault can have had its effect. */
 export function earlyEnd({ faults }: Episode, subject: Subject): Localized | false {
   const after = subject.to - (faults.at(-1)?.at ?? 0);
-  const [en, zh] = roughTime(after);
+  const [en, zh] = duration(after);
   return (
     after < settlingTimeOf(subject) && [
       `The run ends ${en} after the fault, so more may follow.`,

@@ -6,8 +6,9 @@ import { capitalized } from "../narrator/phrases.ts";
 import type { TimeSpan } from "../replay.ts";
 import type { Localized } from "../story.ts";
 import { type Cost, costsOf, earlyEnd, sparedIn, stated } from "./cost.ts";
-import type { Episode } from "./episode.ts";
-import { type Happening, pluralOf } from "./faults.ts";
+import { type Episode, hitsServers } from "./episode.ts";
+import { type Fault, type Happening, pluralOf, standingAt } from "./faults.ts";
+import { harmOf } from "./harm.ts";
 import { consequenceOf, faultMoment, recoveryOf, violationOf } from "./moments.ts";
 import type { Subject } from "./subject.ts";
 
@@ -24,7 +25,7 @@ export function incidentDraft(episode: Episode, subject: Subject): IncidentDraft
   const recovery = recoveryOf(episode, subject);
   const consequence = consequenceOf(episode, subject, recovery?.at ?? episode.to);
   const moments = [
-    faultMoment(episode, account),
+    faultMoment(episode, subject),
     consequence,
     violationOf(episode, account, consequence),
     recovery,
@@ -62,17 +63,37 @@ function costMoment(episode: Episode, subject: Subject): Happening {
 /** All the costs, without their details. */
 export function costSummary(episode: Episode, subject: Subject): Localized {
   const all = [...costsOf(episode, subject.account), ...sparedIn(episode, subject)];
-  return sentences(...all.map(stated)) ?? stated(NO_HARM);
+  return sentences(...(all.length > 0 ? all : [NO_HARM]).map(stated), earlyEnd(episode, subject)) ?? stated(NO_HARM);
 }
 
-function faultsNoun({ fault, faults }: Episode): Localized[] {
+/** The faults that a title blames, in wordings of falling length. */
+function faultsNoun(episode: Episode, subject: Subject): Localized[] {
+  const { fault, from } = episode;
+  const earlier = episode.faults.filter(({ at }) => at < fault.at);
+  const isAlone =
+    earlier.length > 0 &&
+    standingAt(subject.account, fault.at - 1).length === 0 &&
+    hasCostNothing(earlier, fault, subject);
+  const faults = isAlone ? episode.faults.slice(earlier.length) : episode.faults;
   const [first = fault, second] = faults;
   const plural = faults.every(({ kind }) => kind === fault.kind) ? pluralOf(fault.kind) : undefined;
   const all: Localized = [`${faults.length} ${plural ?? "faults"}`, `${faults.length} 次故障`];
-  if (second === undefined) return [fault.noun, ["a fault", "一次故障"]];
-  return faults.length === 2 && plural === undefined
-    ? [both(first.noun, second.noun), both(fault.noun, ["another fault", "另一次故障"]), all]
-    : [all];
+  const withOther = both(fault.noun, ["another fault", "另一次故障"]);
+  if (second !== undefined)
+    return faults.length === 2 && plural === undefined ? [both(first.noun, second.noun), withOther, all] : [all];
+  const hasStanding = standingAt(subject.account, from).length > 0 && from < fault.at && !isAlone;
+  return hasStanding
+    ? [both(fault.noun, ["an earlier fault", "更早的一次故障"]), ["2 faults", "2 次故障"]]
+    : [fault.noun, ["a fault", "一次故障"]];
+}
+
+/** Faults of the servers that have been repaired without a cost, such as the followers' turns in a rolling restart. */
+function hasCostNothing(earlier: readonly Fault[], { at }: Fault, subject: Subject): boolean {
+  const { outages, failures, losses } = harmOf(subject, earlier, at - 1);
+  return (
+    earlier.every((one) => hitsServers([one], subject.account)) &&
+    outages.length + failures.length + losses.length === 0
+  );
 }
 
 const both = (a: Localized, b: Localized): Localized => [`${a[0]} and ${b[0]}`, `${a[1]}和${b[1]}`];
@@ -81,7 +102,7 @@ const both = (a: Localized, b: Localized): Localized => [`${a[0]} and ${b[0]}`, 
 function titleOf(episode: Episode, subject: Subject): Localized {
   const [main = NO_HARM] = [...costsOf(episode, subject.account), ...sparedIn(episode, subject)];
   const [en, zh] = main.clause;
-  const wordings = faultsNoun(episode).map(
+  const wordings = faultsNoun(episode, subject).map(
     ([noun, nounZh]): Localized =>
       main.effect
         ? capitalized([`${noun} ${main.effect[0]}`, nounZh + main.effect[1]])

@@ -32,7 +32,9 @@ export const hitsServers = (faults: readonly Fault[], { servers }: Account): boo
 /** A failure that goes on would have recurred in this time. */
 export const quietTimeOf = (subject: Subject): Micros => 2 * electionTimeoutOf(subject);
 
-export const settlingTimeOf = (subject: Subject): Micros => SETTLING * electionTimeoutOf(subject) + ttlOf(subject);
+export const writesSettleIn = (subject: Subject): Micros => SETTLING * electionTimeoutOf(subject);
+
+export const settlingTimeOf = (subject: Subject): Micros => writesSettleIn(subject) + ttlOf(subject);
 
 /** All the faults of the subject's span, which an author has chosen. Null if it has none. */
 export function wholeEpisode(subject: Subject): Episode | null {
@@ -41,7 +43,10 @@ export function wholeEpisode(subject: Subject): Episode | null {
   if (faults.length === 0) return null;
   const harm = harmOf(subject, faults, to);
   const worst = worstMoment(harm, to);
-  const last = present(faults.findLast(({ at }) => at <= worst) ?? faults[0], "a fault");
+  const before = faults.filter(({ at }) => at <= worst);
+  // A later fault of the servers only delays the moment at which a faulty holder is replaced.
+  const own = before.findLast(({ process }) => process === harm.overlaps[0]?.first);
+  const last = present(own ?? before.at(-1) ?? faults[0], "a fault");
   const fault = faults.find(({ at }) => at === last.at) ?? last;
   return { from, to, fault, faults, harm, repairs: repairsOf(subject, faults).filter(({ at }) => at <= to) };
 }
@@ -60,7 +65,7 @@ export function mainEpisode(subject: Subject): Episode | null {
   const settled = (whole.faults.findLast(({ at }) => at <= to)?.at ?? to) + settlingTimeOf(subject);
   const margin = Math.ceil(MARGIN * (Math.min(subject.to, Math.max(to, settled)) - from));
   const end = Math.min(subject.to, Math.max(to + margin, to + quietTimeOf(subject), settled) + MS);
-  return wholeEpisode({ ...subject, from: Math.max(subject.from, from - margin), to: end });
+  return wholeEpisode({ ...subject, from: Math.max(subject.from, from - margin), to: MS * Math.floor(end / MS) });
 }
 
 /** Two holders are worse than any stall, and a stall is worse than a failed write or a lost lock. */

@@ -93,9 +93,18 @@ const COMMAND_KINDS: Readonly<Partial<Record<CommandType, FaultKind>>> = {
 
 const LINK_KINDS: ReadonlySet<FaultKind> = new Set(["cut", "one-way", "slow", "lossy"]);
 
-/** The faults of the links between servers at that time. */
+/** The faults of the links between servers at that time. A crash changes none of them. */
 export const linkFaultsAt = (account: Account, at: Micros): ServerFault[] =>
-  faultsAt(account, at, account.servers).filter(({ is }) => !["site", "down", "paused", "disk"].includes(is));
+  faultsAt({ ...account, spans: account.spans.filter(({ kind }) => kind === "cut") }, at, account.servers).filter(
+    ({ is }) => is !== "disk",
+  );
+
+export function standingAt(account: Account, at: Micros): ServerFault[] {
+  const ofProcesses = faultsAt(account, at, account.servers).filter(({ is }) =>
+    ["site", "down", "paused", "disk"].includes(is),
+  );
+  return [...ofProcesses, ...linkFaultsAt(account, at)];
+}
 
 export function pluralOf(kind: FaultKind): string | undefined {
   const [, , plural]: readonly (string | undefined)[] = NOUNS[kind];

@@ -3,7 +3,6 @@ import type { Micros } from "../../base/units.ts";
 import { type Account, holdAt, leaderAt, nameIn } from "../../trace/account.ts";
 import type { EndedWrite } from "../../trace/cost.ts";
 import { causeAt } from "../../trace/election-cause.ts";
-import { faultsAt } from "../../trace/faults.ts";
 import type { Namer } from "../../trace/names.ts";
 import { covers } from "../../trace/spans.ts";
 import type { RunScene } from "../../trace/view.ts";
@@ -12,19 +11,20 @@ import { faultSentence } from "../narrator/incidents.ts";
 import { HANDOVER, stopsByItself } from "../narrator/locks.ts";
 import { narrate } from "../narrator/narrate.ts";
 import { goalName, type Narration, sentences } from "../narrator/narration.ts";
-import { capitalized, PRESENT, roughTime } from "../narrator/phrases.ts";
+import { capitalized, PAST, PRESENT, duration } from "../narrator/phrases.ts";
 import type { Localized } from "../story.ts";
 import { type Episode, quietTimeOf } from "./episode.ts";
-import type { Fault, Happening } from "./faults.ts";
-import { wasHeldUp } from "./harm.ts";
-import { electionTimeoutOf, hasRaft, type Subject } from "./subject.ts";
+import { type Fault, type Happening, standingAt } from "./faults.ts";
+import { hasRaft, wasHeldUp } from "./harm.ts";
+import { electionTimeoutOf, type Subject } from "./subject.ts";
 
 const namerOf =
   (account: Account): Namer =>
   (id) =>
     nameIn(account, id, "title");
 
-export function faultMoment({ fault, faults }: Episode, account: Account): Happening {
+export function faultMoment({ fault, faults, from }: Episode, subject: Subject): Happening {
+  const { account } = subject;
   const together = faults.filter(({ at }) => at === fault.at);
   const alike = together.filter(({ kind }) => kind === fault.kind).flatMap(({ process }) => process ?? []);
   const state = fault.kind === "crash" ? "down" : fault.kind === "pause" ? "paused" : null;
@@ -33,8 +33,14 @@ export function faultMoment({ fault, faults }: Episode, account: Account): Happe
   const others = together.filter((one) => one !== fault && !(joint && one.kind === fault.kind));
   // The last of several faults at one instant knows what is left of the quorum.
   const { text } = together.findLast((one) => one.text) ?? fault;
-  const isOfOne = joint !== false && !(hasRaft(account) && alike.some((id) => account.servers.includes(id)));
-  const rest = [siteShare(fault, account), !isOfOne && text, silenceOf(fault, account), ...otherFaults(fault, faults)];
+  const isOfOne = joint !== false && !(hasRaft(subject) && alike.some((id) => account.servers.includes(id)));
+  const rest = [
+    siteShare(fault, account),
+    !isOfOne && text,
+    silenceOf(fault, account),
+    ...(from < fault.at ? standingFaults(account, from) : []),
+    ...otherFaults(fault, faults),
+  ];
   return { at: fault.at, title: joint || fault.title, text: sentences(...others.map(({ title }) => title), ...rest) };
 }
 
@@ -52,10 +58,18 @@ function silenceOf({ kind, process }: Fault, { cost }: Account): Localized | fal
   return kind === "disk" && isCause && ["While it waits, it sends no heartbeats.", "等待期间，它发不出心跳。"];
 }
 
+/** The faults from before the episode that have not been repaired. */
+function standingFaults(account: Account, at: Micros): Localized[] {
+  return standingAt(account, at).map((one) => {
+    const [en, zh] = faultSentence(one, PAST, namerOf(account));
+    return [en.replace(/\.$/, " already."), `此前，${zh}`];
+  });
+}
+
 function otherFaults(fault: Fault, faults: readonly Fault[]): (Localized | false)[] {
   const [earlier, later] = [faults.filter(({ at }) => at < fault.at), faults.filter(({ at }) => at > fault.at)];
   const [first = fault, last = fault] = [earlier[0], later.at(-1)];
-  const [[ago, agoZh], [span, spanZh]] = [roughTime(fault.at - first.at), roughTime(last.at - fault.at)];
+  const [[ago, agoZh], [span, spanZh]] = [duration(fault.at - first.at), duration(last.at - fault.at)];
   return [
     earlier.length === 1 && capitalized([`${first.noun[0]} came ${ago} earlier.`, `${agoZh}之前，${first.noun[1]}。`]),
     earlier.length > 1 && [
@@ -149,7 +163,7 @@ export function consequenceOf(episode: Episode, subject: Subject, recoveredAt: M
 }
 
 function fateOf({ member, askedAt, at, error }: EndedWrite, account: Account): Localized {
-  const [name, [en, zh]] = [nameIn(account, member ?? "", "title"), roughTime(at - askedAt)];
+  const [name, [en, zh]] = [nameIn(account, member ?? "", "title"), duration(at - askedAt)];
   const [went, wentZh] =
     member === null ? ["reached no member", "没有连上任何成员"] : [`went to ${name}`, `发给了 ${name}`];
   return [
@@ -180,14 +194,17 @@ export function violationOf(
 export function recoveryOf(episode: Episode, subject: Subject): Happening | undefined {
   const { harm, repairs, fault } = episode;
   const [outage, failure] = [harm.outages.at(-1), harm.failures.at(-1)];
-  if (outage?.to === null) return unrecovered(episode, subject.account, ["Writes do not resume.", "写入没有恢复。"]);
+  const lasting: Localized = hasRaft(subject)
+    ? ["Writes do not resume.", "写入没有恢复。"]
+    : ["No primary takes over.", "没有主节点接任。"];
+  if (outage?.to === null) return unrecovered(episode, subject.account, lasting);
   if (failure !== undefined && failure.at > (outage?.to ?? -Infinity)) return lastFailure(failure, episode, subject);
   if (outage !== undefined) return resumption(outage.to, episode, subject);
   return lockRecovery(episode, subject) ?? repairs.find(({ at }) => at > fault.at);
 }
 
 function unrecovered({ to }: Episode, account: Account, title: Localized): Happening {
-  const faults = faultsAt(account, to, account.servers).map((fault) => faultSentence(fault, PRESENT, namerOf(account)));
+  const faults = standingAt(account, to).map((fault) => faultSentence(fault, PRESENT, namerOf(account)));
   return {
     at: to,
     title,
@@ -205,7 +222,7 @@ function resumption(at: Micros, episode: Episode, subject: Subject): Happening {
   const isPrimary = leaderAt(account, at)?.kind === "primary";
   const [role, roleZh] = isPrimary ? ["is the primary", "是主节点"] : ["leads", "是领导者"];
   const repair = repairsNear(episode, subject, at).findLast((one) => one.at <= at);
-  const [later, laterZh] = roughTime(at - (repair?.at ?? 0));
+  const [later, laterZh] = duration(at - (repair?.at ?? 0));
   if (repair !== undefined)
     return {
       ...repair,
@@ -223,10 +240,10 @@ function lastFailure(failure: EndedWrite, episode: Episode, subject: Subject): H
   const wasStalled = wasHeldUp(failure, outages);
   const repair = repairsNear(episode, subject, failure.at).at(-1);
   if (repair !== undefined && failures.length > 1) {
-    const [gap, gapZh] = roughTime(Math.abs(failure.at - repair.at));
+    const [gap, gapZh] = duration(Math.abs(failure.at - repair.at));
     const [side, sideZh] = failure.at > repair.at ? ["later", "之后"] : ["earlier", "之前"];
     const last: Localized = [
-      `The last write ${side === "later" ? "fails" : "failed"} ${gap} ${side}.`,
+      `The last failed write ${side === "later" ? "ends" : "ended"} ${gap} ${side}.`,
       `最后一次写入失败在 ${gapZh}${sideZh}。`,
     ];
     const despite: Localized = [
@@ -237,8 +254,12 @@ function lastFailure(failure: EndedWrite, episode: Episode, subject: Subject): H
   }
   return {
     at: failure.at,
-    title: failures.length > 1 ? ["The last write fails.", "最后一次写入失败。"] : ["A write fails.", "一次写入失败。"],
-    text: sentences(fateOf(failure, account), wasStalled && ["The stall had held it up.", "它被停滞耽误了。"]),
+    title: failures.length > 1 ? ["Writes stop failing.", "写入不再失败。"] : ["A write fails.", "一次写入失败。"],
+    text: sentences(
+      failures.length > 1 && ["This is the last failure.", "这是最后一次失败。"],
+      fateOf(failure, account),
+      wasStalled && ["The stall had held it up.", "它被停滞耽误了。"],
+    ),
   };
 }
 
@@ -260,7 +281,7 @@ function lockRecovery(episode: Episode, subject: Subject): Happening | undefined
       return { at, title: [`${name} no longer claims ${goal}.`, `${name} 不再认为${goalZh}在自己手里。`] };
     // The client's write has the next caption.
     if ([...stale, ...refused].some((write) => write.at >= repair.at)) return repair;
-    const [later, laterZh] = roughTime(at - repair.at);
+    const [later, laterZh] = duration(at - repair.at);
     return {
       ...repair,
       text: [

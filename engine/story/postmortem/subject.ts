@@ -82,9 +82,6 @@ export function withLabels(subject: Subject, labels: Readonly<Record<string, str
   return { ...subject, account: { ...account, topology: { sites: account.topology?.sites ?? [], names } } };
 }
 
-/** False for servers that have a primary, such as Redis. */
-export const hasRaft = ({ spans }: Account): boolean => spans.every(({ kind }) => kind !== "primary");
-
 export function electionTimeoutOf({ spec }: Subject): Micros {
   const { tick, electionTicks } = timingOf(spec.config);
   return tick * electionTicks;

@@ -17,7 +17,7 @@ import { drawStyleOf } from "../../views/image/style.ts";
 import { widthOf } from "../../views/image/text.ts";
 import { lastSoundGrant, stageCrash } from "../../views/live/stack/before-copy/stage.ts";
 import { ScriptedRun } from "../../views/picture/testing.ts";
-import { clipOf, imageAt } from "./clip.ts";
+import { clipOf, imageAt } from "../export/clip.ts";
 import { choiceFor, makeFigure } from "./figure.ts";
 import { curedRun, figureOfRun, scriptedRun } from "./testing.ts";
 
@@ -180,9 +180,7 @@ describe("the first draft", () => {
   it("does not say that a lock was kept before its TTL could have run out", async () => {
     const summaryAt = async (end: number) =>
       (await figureOfRun(await scriptedRun(`run; at 0.5; crash n2; at ${end}`))).figure.captions.at(-1)?.text;
-    expect(plain((await summaryAt(2)) ?? "")).toBe(
-      "The leader stayed in office. The run ends 1.5 s after the fault, so more may follow.",
-    );
+    expect(plain((await summaryAt(2)) ?? "")).toBe("The run ends 1.5 s after the fault, so more may follow.");
     expect(await summaryAt(20)).toContain("A kept the lock.");
   });
 
@@ -192,6 +190,43 @@ describe("the first draft", () => {
     );
     expect([figure.zero, figure.to - figure.from < 10 * SECOND]).toEqual([200 * SECOND, true]);
     expect(figure.footer).toContain("1 more fault outside this span");
+  });
+
+  it("counts every increment that one stale write undoes", async () => {
+    const { figure } = await figureOfRun(
+      await scriptedRun("run deadline=off; at 0.5; pause A; at 21; resume A; at 23"),
+    );
+    expect(outline(figure)).toEqual(
+      expect.arrayContaining(["A writes 1, and 2 increments are lost.", "Cost: 2 updates were lost."]),
+    );
+    expect(textAlternative(figure, "en")).toMatch(/- counter: .*A writes 1/);
+  });
+
+  it("names a fault that has lasted from long before", async () => {
+    const { figure } = await figureOfRun(await scriptedRun("run raft; at 1; split n1 n2; at 9; crash n5; at 12"));
+    expect(figure.title).toContain("A crash of the leader and an earlier fault");
+    expect(figure.captions[0]?.text).toContain("n1 and n2 were cut off already.");
+    expect(textAlternative(figure, "en")).not.toContain("n3 and n4 are cut off");
+  });
+
+  it("blames a rolling restart's cost on the leader's turn, and two holders on the holder's pause", async () => {
+    const paused = await figureOfRun(await scriptedRun("run; at 0.5; pause A; at 3; crash n1; at 20"));
+    expect(paused.figure.captions[0]?.heading).toBe("A is paused.");
+    expect((await figureOfRun(curedRun("run etcd", "rolling-restart"))).figure.title).toMatch(
+      /^A crash of the leader stalled/,
+    );
+  });
+
+  it("gives no all-clear while writes are under way", async () => {
+    const { figure } = await figureOfRun(await scriptedRun(`${WRITER}; at 4; slow-disk n2 4; at 8`));
+    expect(textAlternative(figure, "en")).not.toContain("No write failed");
+    expect(figure.main.summary).toContain("more may follow");
+  });
+
+  it("gives Redlock its TTL, and no timers of Raft", async () => {
+    const { figure } = await figureOfRun(await scriptedRun("run program=redlock-published; at 1; pause A; at 12"));
+    expect(textAlternative(figure, "en")).toMatch(/Lock, \d+.s TTL/);
+    expect(figure.footer).not.toMatch(/heartbeat|PreVote/);
   });
 
   it("uses an author's labels", async () => {
@@ -223,7 +258,7 @@ it("compares a run with a branch that has no fault", async () => {
   const run = await scriptedRun(`${WRITER}; at 4; crash n2; at 15`);
   const futures = [{ commands: [], n: 0, at: 0 }];
   const { figure } = await figureOfRun({ ...run, futures, view: { compared: 0 } });
-  expect(figure.compared).toMatchObject({ name: "Branch 1", stalls: [] });
+  expect(figure.compared).toMatchObject({ name: "Without the crash", stalls: [] });
   expect(rowsOf(figure.compared!).map(({ is }) => is)).toEqual(["lane", "heading", "writes"]);
 });
 

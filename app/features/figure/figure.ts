@@ -24,6 +24,8 @@ import { cureLabel } from "../../views/figure/cures.ts";
 import { FIGURE_CAPTIONS_MAX, type Figure, figureOf } from "../../views/figure/figure.ts";
 import { firstDraftOf } from "../../views/figure/first-draft.ts";
 import { FIGURE_MESSAGES } from "../../views/figure/messages.ts";
+import { MESSAGES as BRANCH_MESSAGES } from "../branches/messages.ts";
+import { nameOf } from "../branches/names.ts";
 
 export type FigureRun = AnnotatedRun & Branches & { readonly view?: SharedView };
 
@@ -39,8 +41,9 @@ export function choiceFor(run: FigureRun, lang: Lang): FigureChoice {
   const { story, view: { incident, compared } = {}, futures = [] } = run;
   const side = incident && story?.captions === undefined ? sideOf(incident, run.spec.config, run.commands) : null;
   if (incident && side !== null) return cureChoice(run, incident, side === 0, lang);
-  const branches = futures.map(({ name }, branch) => ({
-    name: name || FIGURE_MESSAGES[lang].branch(branch + 1),
+  const origin = inMicros(withTimes(run).origin);
+  const branches = futures.map((future, branch) => ({
+    name: nameOf(future, run, origin, BRANCH_MESSAGES[lang]),
     branch,
   }));
   const stored = story?.compared;
