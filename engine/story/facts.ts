@@ -6,6 +6,7 @@ import type { Micros } from "../base/units.ts";
 import type { ProcessId } from "../bus/command.ts";
 import { isDown } from "../bus/sim-process.ts";
 import type { ProcessLiveness } from "../trace/liveness.ts";
+import { COST_EVALUATORS, type CostFact } from "./facts/costs.ts";
 import type { Evaluators } from "./facts/evaluators.ts";
 import { instantsOf } from "./facts/instants.ts";
 import { programsAt } from "./facts/program-state.ts";
@@ -29,6 +30,7 @@ export type Fact =
   | ProgramFact
   | ServerFact
   | SafetyFact
+  | CostFact
   | StoreFact
   /** The liveness of any process, server or client. */
   | { readonly is: "runs" | "frozen" | "down"; readonly who: ProcessId }
@@ -41,6 +43,7 @@ const EVALUATORS: Evaluators<Fact> = {
   ...PROGRAM_EVALUATORS,
   ...SERVER_EVALUATORS,
   ...SAFETY_EVALUATORS,
+  ...COST_EVALUATORS,
   ...STORE_EVALUATORS,
   runs: ({ who }, replay, at) => livenessOf(who, replay, at) === "running",
   frozen: ({ who }, replay, at) => livenessOf(who, replay, at) === "paused",

@@ -29,6 +29,12 @@ const ANSWERS = {
   "setnx-lock": "B",
   "same-fault": "OK",
   fencing: "Accepted",
+  "slow-disk": "No, some writes keep failing",
+  "lost-site": "Writes fail until the site is back",
+  "latency-spikes": "It steps down by itself",
+  "deaf-member": "When the network is repaired",
+  "rolling-restart": "They time out",
+  "replace-a-member": "No",
 };
 
 const QUESTIONS = NARRATED_STORIES.flatMap((story) =>

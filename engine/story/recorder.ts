@@ -22,6 +22,7 @@ import { ProgramsRecorder } from "./recorders/programs.ts";
 import { ServersRecorder } from "./recorders/servers.ts";
 import { StoreRecorder } from "./recorders/store.ts";
 import { appendIfChanged, type TrackWriter } from "./recorders/track-writer.ts";
+import type { Plot } from "./story.ts";
 import { type ClusterSample, LOG_COLUMNS_MAX, type Replay, type ReplayMessage, type TimeSpan } from "./replay.ts";
 
 /** In a user's own run, a message names this many of its entries. */
@@ -34,6 +35,7 @@ const ROUTINE_MESSAGES_MAX = 8_000;
 
 export class ReplayRecorder {
   readonly #isDetailed: boolean;
+  readonly #isSampled: boolean;
   readonly #startsAt: Micros;
   readonly #servers: ServersRecorder;
   readonly #programs: ProgramsRecorder;
@@ -51,13 +53,21 @@ export class ReplayRecorder {
    * @param own for a user's own run, the span to record on the story's clock. Earlier events are recorded at its start.
    *   Such a run can be of any length and has no claims to check, so only what the stage can show is recorded.
    */
-  constructor(parts: Parts, lab: LabConfig | undefined, startsAt: Micros, own?: TimeSpan, isDetailed = false) {
+  constructor(
+    parts: Parts,
+    lab: LabConfig | undefined,
+    startsAt: Micros,
+    own?: TimeSpan,
+    detail: Pick<Plot, "isDetailed" | "sampling"> = {},
+  ) {
+    const { isDetailed = false, sampling } = detail;
+    this.#isSampled = sampling !== undefined;
     this.#isDetailed = isDetailed;
     this.#own = own;
     this.#startsAt = startsAt;
     this.#servers = new ServersRecorder(
       startsAt,
-      own === undefined ? Number.POSITIVE_INFINITY : LOG_COLUMNS_MAX,
+      sampling ? 0 : own === undefined ? Number.POSITIVE_INFINITY : LOG_COLUMNS_MAX,
       isDetailed,
     );
     this.#programs = new ProgramsRecorder(startsAt, lab);
@@ -107,6 +117,7 @@ export class ReplayRecorder {
   }
 
   #isShown({ kind, from, to }: Flight, lab: LabView | undefined): boolean {
+    if (this.#isSampled) return kind.includes("vote");
     if (isCrowded(lab) && kind !== "heartbeat" && !kind.includes("vote")) return false;
     if (kind === "request" || kind === "response")
       return lab === undefined || from === lab.resource?.id || to === lab.resource?.id;

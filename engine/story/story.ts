@@ -39,6 +39,11 @@ export interface Plot {
   readonly unlistedWrites?: readonly string[] | undefined;
   /** The replay records every message, note and vote. */
   readonly hasProtocol?: true;
+  /**
+   * For a run with the steady writer, whose every instant would take megabytes. The replay has its notable events, a few
+   * moments of each second, and all of the `exact` spans, which are in seconds. No write is seen to travel.
+   */
+  readonly sampling?: { readonly exact: readonly (readonly [from: number, to: number])[] } | undefined;
   /** The replay records what a scene with `isFigure` needs. */
   readonly figure?: { readonly compared?: ComparedPlot | undefined } | undefined;
   /** For a user's own run: its commands, and the story time from which its replay is recorded. */
@@ -46,10 +51,10 @@ export interface Plot {
 }
 
 /** The run that stands below the story's own in its figure. */
-export interface ComparedPlot extends Pick<Plot, "spec" | "startsAt"> {
-  readonly name: string;
-  readonly commands: readonly Recorded[];
-}
+export type ComparedPlot = Pick<Plot, "spec" | "startsAt"> & { readonly name: Localized } & (
+    | Pick<Plot, "steps">
+    | { readonly commands: readonly Recorded[] }
+  );
 
 export interface Story extends Plot {
   readonly id: string;
@@ -65,7 +70,7 @@ export interface Story extends Plot {
 
 export interface StoryScript {
   /** The story's column in the catalogue. */
-  readonly category: "lock" | "raft" | "etcd" | "today";
+  readonly category: "lock" | "raft" | "etcd" | "running" | "today";
   /** A newline marks the preferred line break. */
   readonly title: Localized;
   /** The outcome that the title states, as claims about the whole run. Empty if the title states none. */
@@ -172,6 +177,8 @@ export interface Staging {
   readonly labels?: PartLabels;
   /** A table of several runs' outcomes, which takes the picture's place in the story's last scenes. */
   readonly outcomes?: OutcomeTable;
+  /** The picture has neither the console nor the store. A plot with `sampling` records nothing of them. */
+  readonly hasOnlyMembers?: true;
   /** Draws the parts inside each etcd member. The story needs `hasStack`, and must send only one request. */
   readonly opensMembers?: true;
   /** The page offers its own actions, and any of them may fill the logs. */
@@ -334,8 +341,8 @@ export type ScriptedStory = Story & { readonly script: StoryScript };
 
 /** The fields that decide a replay, without those that a story adds. */
 export function barePlot(plot: Plot): Plot {
-  const { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, figure, recorded } = plot;
-  return { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, figure, recorded };
+  const { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, sampling, figure, recorded } = plot;
+  return { spec, startsAt, steps, endsAt, isDetailed, hasStack, unlistedWrites, sampling, figure, recorded };
 }
 
 export function plotOf(story: Story, branch = ""): Plot {

@@ -16,7 +16,7 @@ interface Use {
 }
 
 /**
- * Several entries share their common code as chunks. Code for Node is not minified, so stack traces keep their names.
+ * Several entries share their common code as chunks. Code for Node keeps its names and lines, for stack traces.
  *
  * @param entries paths relative to the repository, by the names of their files
  * @param platform a classic script, or a module for Node
@@ -56,6 +56,14 @@ export async function bundleChunks(
           chunkFileNames: "chunks/[name].mjs",
           // No later step bundles this output, so hints such as `@__PURE__` have no reader.
           comments: { jsdoc: false, annotation: false },
+          ...(platform === "node" &&
+            shipped && {
+              minify: {
+                compress: { keepNames: { function: true, class: true } },
+                mangle: false,
+                codegen: { removeWhitespace: false },
+              },
+            }),
           // Each worker keeps copies of its source, and a single wide character would double their size.
           ...(platform === "browser" &&
             shipped && {

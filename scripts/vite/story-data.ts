@@ -56,6 +56,7 @@ export const LAYER_VIEWS: Readonly<Record<Layers, string>> = {
   redis: "app/views/story/stage/stack/story-redis.tsx",
   zookeeper: "app/views/story/stage/stack/story-zookeeper.tsx",
   register: "app/views/story/stage/stack/story-register.tsx",
+  lanes: "app/views/story/stage/stack/story-lanes.tsx",
   terminals: "app/views/story/stage/stack/story-terminals.tsx",
 };
 

@@ -137,6 +137,16 @@ export const CHAPTER_PICTURES: Readonly<Record<(typeof CHAPTERS)[number], ReactN
       <Padlock x={160} y={101} look="stale" />
     </Picture>
   ),
+  running: (
+    <Picture>
+      <Box x={30} y={22} width={90} look="newest" text="n2" />
+      <path className="wire" d="M128 30l10 10m0-10-10 10" />
+      <Box x={190} y={54} width={100} look="newest" text="n1" />
+      <Box x={30} y={88} width={90} height={14} />
+      <Box x={126} y={88} width={58} height={14} look="stale" />
+      <Box x={190} y={88} width={100} height={14} />
+    </Picture>
+  ),
   today: (
     <Picture>
       {[64, 160, 256].map((x) => (

@@ -90,6 +90,7 @@ export const EN = {
     etcd: ["etcd", "Revisions, watches and leases"],
     lock: ["Locks", "What a lock does and does not guarantee"],
     today: ["Locks in production", "PostgreSQL, Redisson and Kubernetes"],
+    running: ["Running etcd", "Six incidents, their costs and their cures"],
   },
   doors: {
     "which-lock": ["Which lock should I use?", "Answer three questions."],

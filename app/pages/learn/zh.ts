@@ -39,6 +39,7 @@ export const ZH: typeof EN = {
     etcd: ["etcd", "revision、监听和租约"],
     lock: ["锁", "锁保证什么，不保证什么"],
     today: ["生产环境中的锁", "PostgreSQL、Redisson 和 Kubernetes"],
+    running: ["运维 etcd", "六种事故，它们的代价与对策"],
   },
   doors: {
     "which-lock": ["我该用哪种锁？", "回答三个问题。"],

@@ -66,7 +66,10 @@ function RelatedLinks() {
       ))}
       {cases && <span>{strings.more}</span>}
       {Object.entries(cases ?? {}).map(([id, title]) => (
-        <a key={id} href={siteUrl(`?story=${id}${hasStack && !script.staging?.detail ? "&stack" : ""}`)}>
+        <a
+          key={id}
+          href={siteUrl(`?story=${id}${hasStack && !script.staging?.detail && category !== "running" ? "&stack" : ""}`)}
+        >
           {strings.of(title)}
         </a>
       ))}

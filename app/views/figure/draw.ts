@@ -6,6 +6,7 @@ import { type DrawStyle, svgDocument } from "../image/style.ts";
 import { widthOf } from "../image/text.ts";
 import { FIGURE_CAPTIONS_MAX, type Figure, type FigureCaption, headingIn } from "./figure.ts";
 import { legendBlock } from "./legend.ts";
+import { FIGURE_MESSAGES } from "./messages.ts";
 import { comparedBlock, drawNumber, mainBlock, NUMBER_RADIUS, plotOf } from "./plot.ts";
 import { textAlternative } from "./text-alternative.ts";
 
@@ -46,7 +47,7 @@ export function figureImage(style: DrawStyle, figure: Figure): string {
   const plot = plotOf(style, figure, column, figure.to);
   const head = [
     paragraph(figure.title, column, { size: 21, fill: style.ink, bold: true }),
-    paragraph(figure.main.summary, column, { size: 13, fill: style["ink-2"] }),
+    paragraph(FIGURE_MESSAGES[style.lang].simulation + figure.main.summary, column, { size: 13, fill: style["ink-2"] }),
   ];
   const { height, draw } = stacked(
     [
@@ -105,7 +106,7 @@ export function stageBlock(style: DrawStyle, figure: Figure, width: number, unti
     [
       runsBlock(style, figure, column, reached.slice(first), until),
       legendBlock(style, figure, column),
-      flowed(listed.filter(({ at }) => at < figure.to).map(itemOf), column, 10),
+      flowed(listed.map(itemOf), column, 10),
       footerBlock(style, figure.shortFooter, column),
     ],
     6,

@@ -58,7 +58,7 @@ export interface FigureSource {
   readonly subject: Subject;
   readonly span: TimeSpan;
   readonly title: string;
-  readonly captions: readonly Pick<Caption, "at" | "heading" | "text">[];
+  readonly captions: readonly (Pick<Caption, "at" | "heading" | "text"> & { readonly n?: number })[];
   readonly labels?: PartLabels | undefined;
   /** On the subject's clock. */
   readonly compared?: ComparedSubject | undefined;
@@ -85,10 +85,10 @@ export function figureOf(
     ...(compared && {
       compared: {
         ...comparedPanel({ ...source, subject: withLabels(compared, labels) }, episode),
-        name: compared.name,
+        name: inLang(compared.name, lang),
       },
     }),
-    captions: captions.map(({ at, heading, text = "" }, i) => ({ n: i + 1, at: inMicros(at), heading, text })),
+    captions: captions.map(({ n, at, heading, text = "" }, i) => ({ n: n ?? i + 1, at: inMicros(at), heading, text })),
     ...footersOf(source),
   };
 }

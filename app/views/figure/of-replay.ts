@@ -17,6 +17,10 @@ export function figureIn(
   const subject = { ...subjectOf({ spec: run.spec, commands: [] }, replay, 0, run), commands: run.commands };
   const captions = scenes
     .filter(({ index }) => index !== null)
-    .map(({ stillTime, title }) => ({ at: stillTime / SECOND, heading: oneLine(localize(title, lang)) }));
+    .map(({ index, stillTime, title }) => ({
+      n: (index ?? 0) + 1,
+      at: stillTime / SECOND,
+      heading: oneLine(localize(title, lang)),
+    }));
   return figureOf({ subject, span: run, title: "", captions, labels, compared }, lang);
 }

@@ -159,14 +159,13 @@ function ticksBlock({ style, axis }: Plot, zero: Micros): Block {
 /** @param captions those that get a number above the rows */
 export function mainBlock(plot: Plot, figure: Figure, captions: readonly FigureCaption[]): Block {
   const { style, axis } = plot;
-  const marked = captions.filter(({ at }) => at < figure.to);
-  const places = numberPlaces(plot, marked);
+  const places = numberPlaces(plot, captions);
   const head = 2 * NUMBER_RADIUS + 7;
   const numbers = (top: number, height: number): Shapes =>
-    marked.map(({ n, at }, i) => {
+    captions.map(({ n, at }, i) => {
       const [x = 0, y] = [places[i], top - head + NUMBER_RADIUS];
       const stem = path(`M${x} ${y}L${axis.xOf(at)} ${top}v${height}`, stroke(style.mark, 1));
-      return [stem, drawNumber(style, n, x, y)];
+      return [at < figure.to && stem, drawNumber(style, n, x, y)];
     });
   return stacked([space(head), panelBlock(plot, figure.main, numbers), ticksBlock(plot, figure.zero)]);
 }

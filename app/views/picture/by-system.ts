@@ -9,6 +9,7 @@ import { registerHeadline } from "./headline/register-headline.ts";
 import { zooKeeperHeadline } from "./headline/zookeeper-headline.ts";
 import { etcdStack } from "./systems/etcd/stack.ts";
 import { etcdLockScenes } from "./layouts/folded/etcd-scenes.ts";
+import { memberScenes } from "./layouts/lesson/member-scenes.ts";
 import { terminalScenes } from "./layouts/lesson/terminal-scenes.ts";
 import { tourScenes } from "./layouts/tour/scenes.ts";
 import { redisScenes } from "./layouts/redis-scenes.ts";
@@ -37,6 +38,7 @@ export const drawnSystemOf = (view: Mirror): DrawnSystem => SYSTEMS[present(pict
 
 export const replayedScene: SceneMaker = (moment, ...rest) => {
   if (moment.scene?.hides?.includes("details")) return tourScenes(moment, ...rest);
+  if (moment.staging?.hasOnlyMembers) return memberScenes(moment, ...rest);
   const view = viewAt(moment.replay, moment.at);
   return (view.lab === null && view.etcd !== null ? terminalScenes : drawnSystemOf(view).scenes)(moment, ...rest);
 };

@@ -4,7 +4,7 @@ import type { Plot, Story, StoryScene } from "../../../engine/api/replay.ts";
 export type StagedStory = Pick<Story, "spec" | "hasStack" | "picture" | "script" | "reruns">;
 
 /** The views of a stage. `drawing` shows one layer, and the others several. Each is a download of its own. */
-export type Layers = "drawing" | "members" | "outcomes" | "figure" | "tour" | "terminals" | PicturedSystem;
+export type Layers = "drawing" | "members" | "outcomes" | "figure" | "tour" | "lanes" | "terminals" | PicturedSystem;
 
 /** The run of a scene's chapter, unless that is the story's own run. */
 export function rerunAt({ script, reruns }: StagedStory, index: number): Plot | undefined {
@@ -20,6 +20,7 @@ export function layersOf(
   if (scene?.isFigure) return "figure";
   if (story.script?.staging?.opensMembers) return "members";
   if (scene?.show !== "stack") return "drawing";
+  if (story.script?.staging?.hasOnlyMembers) return "lanes";
   if (scene.hides?.includes("details")) return "tour";
   return spec.config.lab || picture === "register" ? picture : "terminals";
 }

@@ -19,6 +19,7 @@ const LOAD_LAYERS: Readonly<Record<Layers, () => Promise<ComponentType>>> = {
   redis: loadOnce(async () => (await import("./stage/stack/story-redis.tsx")).StoryRedis),
   zookeeper: loadOnce(async () => (await import("./stage/stack/story-zookeeper.tsx")).StoryZooKeeper),
   register: loadOnce(async () => (await import("./stage/stack/story-register.tsx")).StoryRegister),
+  lanes: loadOnce(async () => (await import("./stage/stack/story-lanes.tsx")).StoryLanes),
   terminals: loadOnce(async () => (await import("./stage/stack/story-terminals.tsx")).StoryTerminals),
 };
 

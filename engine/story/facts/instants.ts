@@ -1,5 +1,6 @@
 import type { Micros } from "../../base/units.ts";
 import type { Replay } from "../replay.ts";
+import { costInstants } from "./costs.ts";
 
 const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
 
@@ -7,9 +8,14 @@ const instantsByReplay = new WeakMap<Replay, readonly Micros[]>();
 export function instantsOf(replay: Replay): readonly Micros[] {
   const instants =
     instantsByReplay.get(replay) ??
-    [...new Set([...serverInstants(replay), ...programInstants(replay), ...storeInstants(replay)])].sort(
-      (a, b) => a - b,
-    );
+    [
+      ...new Set([
+        ...serverInstants(replay),
+        ...programInstants(replay),
+        ...storeInstants(replay),
+        ...costInstants(replay),
+      ]),
+    ].sort((a, b) => a - b);
   instantsByReplay.set(replay, instants);
   return instants;
 }

@@ -83,7 +83,10 @@ const failedWrites: Costing = ({ harm: { failures, incident } }, account) => {
       effect: [`cost ${counted(count, "failed write")}`, `导致 ${count} 次写入失败`],
       detail: sentences(
         sent > 0 && [`${some(sent)} went to ${names}.`, `其中 ${sent} 次发给了 ${namesZh}。`],
-        applied > 0 && [`${some(applied)} took effect anyway.`, `其中 ${applied} 次仍然生效了。`],
+        applied > 0 && [
+          `${some(applied)} took effect, but got no answer in time.`,
+          `其中 ${applied} 次已经生效，只是没有及时得到应答。`,
+        ],
       ),
     }
   );

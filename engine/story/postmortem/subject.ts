@@ -20,7 +20,7 @@ export interface Subject extends RecordedAccount, TimeSpan {
 
 /** Another run, on the subject's clock. */
 export interface ComparedSubject extends Subject {
-  readonly name: string;
+  readonly name: readonly [english: string, chinese: string];
 }
 
 /** A run may have many thousands of these, and none is a fault by itself. */

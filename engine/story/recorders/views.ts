@@ -7,8 +7,10 @@ import type { SystemRegistry } from "../../run/registry.ts";
 import type { TraceEvent } from "../../bus/events.ts";
 import { picturedIn } from "../../systems/all/views.ts";
 import type { Delta, MemberView, ViolationView } from "../../trace/view.ts";
+import type { Plot } from "../story.ts";
 import type { TimeSpan } from "../track.ts";
 import { HOPS_SPAN_MAX, type ViewsReplay } from "../views-replay.ts";
+import { Grid } from "./grid.ts";
 
 /** Without hops, a span has this many samples, and as many again for its notable events. */
 const SAMPLES_MAX = 3_000;
@@ -18,6 +20,7 @@ const INSTANTS_MAX = 30_000;
 interface Options extends TimeSpan {
   readonly origin: Micros;
   readonly wantsHops: boolean;
+  readonly sampling?: Plot["sampling"];
   readonly violation: () => ViolationView | null;
 }
 
@@ -25,6 +28,7 @@ export class ViewsRecorder {
   /** The fold of the replay's account keeps no entries and no legs, so this has its own. */
   readonly #fold: Fold;
   readonly #options: Options;
+  readonly #grid: Grid | undefined;
   readonly #deltas: Delta[] = [];
   readonly #members = new Map<string, MemberView>();
   #hasHops: boolean;
@@ -37,6 +41,7 @@ export class ViewsRecorder {
   constructor(registry: SystemRegistry, { config, engine }: RunSpec, options: Options) {
     this.#fold = new Fold(config, registry.parts(config, null, engine));
     this.#options = options;
+    this.#grid = options.sampling && new Grid(options.sampling, options.origin);
     this.#hasHops = options.wantsHops && options.to - options.from <= HOPS_SPAN_MAX;
   }
 
@@ -57,6 +62,7 @@ export class ViewsRecorder {
   }
 
   #onInstantOver(at: Micros): void {
+    if (this.#grid?.takes(at, this.#fold.eventCount) === false) return;
     const { from, to } = this.#options;
     this.#hasHops &&= this.#deltas.length < INSTANTS_MAX;
     // A caption may stop at a notable event, so that instant must be exact.
@@ -79,7 +85,7 @@ export class ViewsRecorder {
     for (const member of changed) this.#members.set(member.id, member);
     for (const id of rest.gone ?? []) this.#members.delete(id);
     const delta = {
-      ...(this.#hasHops || isLast ? rest : withoutLegs(rest)),
+      ...(this.#grid?.thinned(rest) ?? (this.#hasHops || isLast ? rest : withoutLegs(rest))),
       ...(changed.length > 0 && { members: changed }),
     };
     // Every delta has `whole`, `at` and `n`.

@@ -3,8 +3,7 @@ import { present, terminalsOf } from "../../../../../engine/index.ts";
 import type { Mirror } from "../../../../shared/view/mirror.ts";
 import { etcdStack } from "../../systems/etcd/stack.ts";
 import { withNameTags } from "../name-tags.ts";
-import { HIDDEN, withRaft } from "../../scene.ts";
-import { raftContent } from "../../scene-content.ts";
+import { HIDDEN } from "../../scene.ts";
 import { replayedCause, type SceneMaker } from "../../replayed-scene.ts";
 import { layoutFor } from "../sites/layout.ts";
 import { byLastCommand, terminalCounts, terminalLayout, terminalSceneOf } from "../terminals/scene.ts";
@@ -12,7 +11,8 @@ import { lessonFooters } from "./additions.ts";
 import { lessonHops } from "./calls.ts";
 import { type Lesson, lessonOf } from "./lesson.ts";
 import { looseHops } from "./loose-hops.ts";
-import { consoleLayout, isCramped, lanesLayout, withoutStore } from "./low-rooms.ts";
+import { consoleLayout, isCramped } from "./low-rooms.ts";
+import { memberScenes } from "./member-scenes.ts";
 import { memberValues } from "./member-values.ts";
 import { panelUseOf, withLowPanels } from "./panels.ts";
 import type { StoreTable } from "./revision-grid.ts";
@@ -43,10 +43,7 @@ export const terminalScenes: SceneMaker = (moment, room, language, ruler) => {
   const isAboutLogs = moment.scene?.focus === "logs" || (counts.terminals === "tall" && !moment.scene?.dimsRaft);
   // A caption that points at something has chosen its layer.
   const keepsMembers = isRecorded && !moment.scene?.moment?.highlight && panelUseOf(moment.replay).isAboutMembers;
-  if (isLow && (isAboutLogs || keepsMembers)) {
-    const lanes = raftContent({ ...parts, layout: lanesLayout(room, counts, layOut) }, withoutStore(cause.options));
-    return { scene: withNameTags(withRaft(lanes, { clients: null, store: null }, [])), incident };
-  }
+  if (isLow && (isAboutLogs || keepsMembers)) return memberScenes(moment, room, language, ruler);
   const latest = terminalsOf(store).find(({ id }) => id === last);
   const layout = isLow
     ? consoleLayout(room, counts)
