@@ -44,7 +44,7 @@ const STARTUP = ["app/pages/embed/main.ts", "app/pages/embed/host.ts"].map(sourc
 
 const STACK = sourceId(LAYER_VIEWS.etcd);
 const TERMINALS = sourceId(LAYER_VIEWS.terminals);
-const ON_ETCD = [TERMINALS, sourceId(LAYER_VIEWS.tour)];
+const ON_ETCD = [TERMINALS, sourceId(LAYER_VIEWS.tour), sourceId(LAYER_VIEWS.lanes)];
 const OTHER_PICTURES = [LAYER_VIEWS.redis, LAYER_VIEWS.zookeeper, LAYER_VIEWS.register].map(sourceId);
 const OTHER_LIVE_PICTURES = [
   "app/pages/embed/live/live-stage.tsx",
@@ -61,6 +61,8 @@ const WITHOUT_ENGINE = [
   LAYER_VIEWS.terminals,
   LAYER_VIEWS.tour,
   LAYER_VIEWS.members,
+  LAYER_VIEWS.lanes,
+  LAYER_VIEWS.figure,
   LAYER_VIEWS.drawing,
   LAYER_VIEWS.redis,
   LAYER_VIEWS.zookeeper,

@@ -7,13 +7,12 @@ import {
   costSummary,
   type Episode,
   faultsOf,
-  hasRaft,
   type Subject,
   wholeEpisode,
   withLabels,
 } from "../../../engine/api/postmortem.ts";
 import type { PartLabels, TimeSpan } from "../../../engine/api/replay.ts";
-import { inMicros, type Micros, MS, NEWEST, serversLabel, timingOf } from "../../../engine/index.ts";
+import { inMicros, type Micros, MS, timingOf } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { inLang } from "../../i18n/messages.ts";
 import { FIGURE_MESSAGES } from "./messages.ts";
@@ -58,7 +57,7 @@ export interface FigureSource {
   readonly subject: Subject;
   readonly span: TimeSpan;
   readonly title: string;
-  readonly captions: readonly (Pick<Caption, "at" | "heading" | "text"> & { readonly n?: number })[];
+  readonly captions: readonly Pick<Caption, "at" | "heading" | "text">[];
   readonly labels?: PartLabels | undefined;
   /** On the subject's clock. */
   readonly compared?: ComparedSubject | undefined;
@@ -88,7 +87,7 @@ export function figureOf(
         name: inLang(compared.name, lang),
       },
     }),
-    captions: captions.map(({ n, at, heading, text = "" }, i) => ({ n: n ?? i + 1, at: inMicros(at), heading, text })),
+    captions: captions.map(({ at, heading, text = "" }, i) => ({ n: i + 1, at: inMicros(at), heading, text })),
     ...footersOf(source),
   };
 }
@@ -137,15 +136,10 @@ function settingsOf(subject: Subject, lang: Lang): string[] {
   const words = FIGURE_MESSAGES[lang];
   const time = (span: Micros): string => inLang(roughTime(span), lang);
   const { tick, heartbeatTicks, electionTicks } = timingOf(config);
-  const system = config.lab
-    ? serversLabel(config.lab)
-    : config.system === "etcd"
-      ? `etcd ${config.etcd?.release ?? NEWEST}`
-      : "Raft";
-  const hasTimers = !account.isEnsemble && hasRaft(subject);
+  const hasTimers = !account.isEnsemble && subject.servers.hasRaft;
   const distances = config.topology?.sites.flatMap(({ latencies }) => latencies) ?? [];
   return [
-    system,
+    subject.servers.name,
     words.members(config.members),
     ...(hasTimers
       ? [words.timers(time(tick * heartbeatTicks), time(tick * electionTicks)), words.preVote(config.preVote)]

@@ -144,8 +144,8 @@ const ZH: typeof EN = {
   moreClients: (count) => `另有 ${count} 个客户端没有画出。`,
   moreFaults: (count) => `这段时间之外，运行中还有 ${count} 次故障。`,
   tooMany: (count, limit) =>
-    `一张图最多容纳 ${limit} 条说明，而这个故事有 ${count} 条。请在编辑器中删除 ${count - limit} 条。`,
-  noFault: "这个故事的起点和终点之间没有故障，所以没有事故图。",
+    `一张图最多容纳 ${limit} 条说明，而这个场景有 ${count} 条。请在编辑器中删除 ${count - limit} 条。`,
+  noFault: "这个场景的起点和终点之间没有故障，所以没有事故图。",
   rowSpan: (what, from, to) => `${from} 到 ${to} ${what}`,
   rowMore: (count) => `另有 ${count} 段`,
 };

@@ -11,7 +11,7 @@ import {
   worstMembers,
 } from "../../../engine/api/postmortem.ts";
 import type { TimeSpan } from "../../../engine/api/replay.ts";
-import { type Account, type Micros, nameIn, type ProcessId, systemOfRun } from "../../../engine/index.ts";
+import { type Account, type Micros, nameIn, type ProcessId } from "../../../engine/index.ts";
 import type { Lang } from "../../i18n/lang.ts";
 import { inLang } from "../../i18n/messages.ts";
 import type { BandKind } from "../../shared/draw/band-kinds.ts";
@@ -288,7 +288,8 @@ function lockGroup(source: RowSource, clients: readonly Row[][]): RowGroup {
   const leased = account.holds.findLast(({ leases }) => leases?.[0]?.span)?.leases?.[0]?.span;
   const { lab } = spec.config;
   const ttl =
-    account.subject === "lock" && (leased ?? (systemOfRun(spec) === "redis" && !lab?.source && lab?.params.ttl));
+    account.subject === "lock" &&
+    (leased ?? (subject.servers.name.startsWith("Redis") && !lab?.source && lab?.params.ttl));
   const heading = ttl ? words.lock(inLang(roughTime(ttl), lang)) : words.clients;
   return { rows: rows.length === 0 ? [] : [{ is: "heading", name: heading }, ...rows] };
 }

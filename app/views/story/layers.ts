@@ -29,7 +29,9 @@ export function layersOf(
 export function allLayersOf(story: StagedStory, rerun?: Plot): Layers[] {
   const scenes = story.script?.scenes.filter((_, i) => rerunAt(story, i) === rerun);
   const shown = scenes?.length ? scenes : [story.script?.scenes[0]];
-  const layers = shown.map((scene) => layersOf(story, scene, rerun));
+  // A lesson moves without the figure of a later scene, which its stage loads once it plays.
+  const needed = shown.filter((scene, i) => i === 0 || !scene?.isFigure || scene.moment !== undefined);
+  const layers = needed.map((scene) => layersOf(story, scene, rerun));
   const { isFigure, ...first } = shown[0] ?? { show: "lock" };
   // A reader's action ends the figure.
   if (isFigure) layers.push(layersOf(story, first, rerun));

@@ -31,6 +31,8 @@ export async function loadViewsFor(story: StagedStory, rerun?: Plot): Promise<vo
   ]);
 }
 
+export const loadFigure = LOAD_LAYERS.figure;
+
 export const useStageView = (layers: Layers): ComponentType => use(LOAD_LAYERS[layers]());
 
 /** Undefined unless the story's clients run a user's program. */

@@ -1,6 +1,10 @@
 /** The lessons in the picture: each still shows what its caption names, and its texts fit every room. */
 import { describe, expect, it } from "vitest";
 import { stillFaces } from "../../../app/features/export/draw/stack/picture.ts";
+import { toMarkup } from "../../../app/shared/draw/svg.ts";
+import { stageBlock } from "../../../app/views/figure/draw.ts";
+import { figureIn } from "../../../app/views/figure/of-replay.ts";
+import { drawStyleOf } from "../../../app/views/image/style.ts";
 import { IMAGE_RULER } from "../../../app/views/image/text.ts";
 import { languageOf, loadLang } from "../../../app/i18n/language.ts";
 import { tokenFaces } from "../../../app/views/picture/faces/token.ts";
@@ -342,6 +346,59 @@ const LESSONS: Record<string, [seconds: number, ...stills: string[]]> = {
     "highest token: 3|0",
     "A is refused: 2 < 3|1|-it should be 2",
   ],
+  "slow-disk": [
+    85,
+    "fsync 1.1 of 4 s · sends nothing",
+    "leader|term 2",
+    "all sent to n2|45 failed, but applied",
+    "16 failed|45 failed, but applied",
+    "crashed|2 of 3 voters answer, 2 needed",
+    "Cure: Shut the slow member down|20 failed",
+  ],
+  "lost-site": [
+    85,
+    "zone-b is lost",
+    "2 of 5 voters answer, 3 needed",
+    "180 failed|2 failed, but applied",
+    "3 of 5 voters answer, 3 needed",
+    "80 failed|all sent to n3 and n4",
+    "Cure: Spread the members as 2+2+1",
+  ],
+  "latency-spikes": [
+    85,
+    "every link: 1.5 s|leader",
+    "1 of 3 voters answers in time, 2 needed|-leader",
+    "111 failed",
+    "leads term 1",
+    "crashed|32 failed",
+    "Cure: Lengthen the timers",
+  ],
+  "deaf-member": [
+    85,
+    "n3 hears nobody",
+    "candidate|term 2",
+    "term 14|n3 returns with a higher term",
+    "no write can commit",
+    "all sent to n3",
+    "Cure: Turn PreVote on",
+  ],
+  "rolling-restart": [
+    85,
+    "crashed|leader",
+    "crashed|-leader",
+    "13 failed",
+    "leader|term 2|voted n1",
+    "Cure: Stop them gracefully",
+  ],
+  "replace-a-member": [
+    85,
+    "crashed",
+    "not started|2 of 4 voters answer, 3 needed",
+    "137 failed|20 failed, but applied",
+    "removed",
+    "not started|2 of 3 voters answer, 2 needed",
+    "Cure: Remove the dead member first",
+  ],
 };
 
 /** The chapters that answer a common question, by their last scene. Each has a limit of its own. */
@@ -378,8 +435,17 @@ function tableTextsOf({ state, story }: Explorer["player"]): string[] | null {
   return rows.length === 0 ? null : [...columns, ...texts];
 }
 
+/** Null unless the incident's figure takes the picture's place. */
+function figureTextsOf({ state: { chapter, scene, replay, at } }: Explorer["player"]): string[] | null {
+  const figure = chapter.scenes[scene]?.isFigure ? figureIn(replay, chapter.scenes, undefined, "en") : null;
+  const svg = figure && toMarkup(stageBlock(drawStyleOf({ lang: "en", theme: "light" }), figure, 960, at).draw(0));
+  return svg === null
+    ? null
+    : Array.from(svg.matchAll(/<text [^>]*>([^<]*)/g), ([, text]) => text!.replaceAll("\u00a0", " "));
+}
+
 /** A key's name and a command may be cut short. */
-const isWritten = ({ type, whole }: TextMark) => type.isMono === true || whole?.includes("/") === true;
+const isWritten = ({ type, whole }: TextMark) => type.isMono === true || /\/|^steady-writer/.test(whole ?? "");
 
 describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
   const player = playerOf(id);
@@ -389,7 +455,7 @@ describe.each(Object.entries(LESSONS))("%s", (id, [seconds, ...stills]) => {
     expect(stills).toHaveLength(script.scenes.length);
     for (const [index, still] of stills.entries()) {
       await player.reach(index);
-      const texts = tableTextsOf(player) ?? textsOf(pictureOf(player));
+      const texts = tableTextsOf(player) ?? figureTextsOf(player) ?? textsOf(pictureOf(player));
       const wrong = still.split("|").filter((text) => texts.includes(text.replace(/^-/, "")) === text.startsWith("-"));
       expect.soft(wrong, `scene ${index + 1}: ${texts.join("|")}`).toEqual([]);
     }

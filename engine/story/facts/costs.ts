@@ -3,14 +3,13 @@ import { type Micros, SECOND } from "../../base/units.ts";
 import type { ProcessId } from "../../bus/command.ts";
 import { STEADY_WRITER } from "../../systems/etcd/services.ts";
 import type { Account } from "../../trace/account.ts";
-import { incidentIn, isCounted } from "../../trace/incident.ts";
 import { majority } from "../../trace/quorum.ts";
 import { covers } from "../../trace/spans.ts";
 import type { Replay } from "../replay.ts";
 import type { Evaluators } from "./evaluators.ts";
 import { confAt, serversAt } from "./server-state.ts";
 
-/** All that the fact names has exactly that value, counted from the story's start. */
+/** All that the fact names has exactly that value, counted from the run's start. */
 export interface CostSoFar {
   readonly is: "cost";
   /** The fact is about the run that the story's figure compares. */
@@ -43,18 +42,23 @@ export type CostFact =
 
 const rounded = (time: Micros): number => Number((time / SECOND).toFixed(1));
 
-function costAt(account: Account, sentTo: CostSoFar["sentTo"], at: Micros) {
-  const { stalls } = account.cost;
-  const writes = account.cost.writes.filter(({ member }) => sentTo?.some((id) => id === member) ?? true);
-  const incident = incidentIn({ ...account, cost: { ...account.cost, writes } }, { from: 0, to: null }, at);
-  const failures = writes.filter((write) => write.at <= at && write.fate !== "succeeded" && isCounted(write, stalls));
+function costAt({ cost }: Account, sentTo: CostSoFar["sentTo"], at: Micros): Record<string, number | null> {
+  const writes = cost.writes.filter((write) => write.at <= at && (sentTo?.some((id) => id === write.member) ?? true));
+  const [succeeded, failed] = [true, false].map((wanted) =>
+    writes.filter(({ fate }) => (fate === "succeeded") === wanted),
+  );
+  const longest = (some: typeof writes = []): number =>
+    rounded(Math.max(0, ...some.map((write) => write.at - write.askedAt)));
+  const stalls = cost.stalls.filter(({ from }) => from <= at);
   return {
-    failed: incident.failed,
-    applied: incident.applied,
-    deadline: rounded(Math.max(0, ...failures.map((write) => write.at - write.askedAt))),
-    slowest: rounded(incident.slowestWrite),
-    stalledFor: stalls.some((stall) => covers(stall, at)) ? null : rounded(incident.stalledFor),
-    elections: incident.leaderChanges.length,
+    failed: failed?.length ?? 0,
+    applied: writes.filter(({ fate }) => fate === "failed-but-applied").length,
+    deadline: longest(failed),
+    slowest: longest(succeeded),
+    stalledFor: stalls.some((stall) => covers(stall, at))
+      ? null
+      : rounded(stalls.reduce((sum, { from, to }) => sum + (to ?? at) - from, 0)),
+    elections: cost.leaderChanges.filter((change) => change.at <= at).length,
   };
 }
 

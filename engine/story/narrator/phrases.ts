@@ -23,17 +23,9 @@ export function roughTime(time: Micros): Localized {
   return ms < 1_000 ? [`${ms}\u00a0ms`, `${ms}\u00a0ms`] : [`${seconds}\u00a0s`, `${seconds}\u00a0秒`];
 }
 
-/** For running text, in which a Chinese character follows the unit without a space. */
-export function duration(time: Micros): Localized {
-  const [en, zh] = roughTime(time);
-  return [en, zh.replace("ms", "毫秒")];
-}
-
 export const siteLost = (site: string, tense: Tense): Localized => [
   `${site} ${be(tense, 1)} lost`,
   `${site} ${tense("已", "曾")}断电`,
 ];
-
-export const capitalized = ([en, zh]: Localized): Localized => [en.charAt(0).toUpperCase() + en.slice(1), zh];
 
 export const sentence = ([en, zh]: Localized): Localized => [`${en}.`, `${zh}。`];

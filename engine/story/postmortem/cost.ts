@@ -7,10 +7,11 @@ import { covers } from "../../trace/spans.ts";
 import { SLOW_WRITE, times } from "../narrator/incidents.ts";
 import { updatesUndoneBy } from "../narrator/locks.ts";
 import { goalName, sentences } from "../narrator/narration.ts";
-import { capitalized, listed, duration, sentence } from "../narrator/phrases.ts";
+import { listed, sentence } from "../narrator/phrases.ts";
 import type { Localized } from "../story.ts";
 import { type Episode, hitsServers, settlingTimeOf, ttlOf, writesSettleIn } from "./episode.ts";
 import { closedAt, type Harm, totalOf, wasHeldUp } from "./harm.ts";
+import { capitalized, duration } from "./phrases.ts";
 import type { Subject } from "./subject.ts";
 
 export interface Cost {

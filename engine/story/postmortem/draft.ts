@@ -2,7 +2,6 @@
 import { type Micros, MS } from "../../base/units.ts";
 import { ANNOTATION_LIMITS } from "../annotation.ts";
 import { sentences } from "../narrator/narration.ts";
-import { capitalized } from "../narrator/phrases.ts";
 import type { TimeSpan } from "../replay.ts";
 import type { Localized } from "../story.ts";
 import { type Cost, costsOf, earlyEnd, sparedIn, stated } from "./cost.ts";
@@ -10,6 +9,7 @@ import { type Episode, hitsServers } from "./episode.ts";
 import { type Fault, type Happening, pluralOf, standingAt } from "./faults.ts";
 import { harmOf } from "./harm.ts";
 import { consequenceOf, faultMoment, recoveryOf, violationOf } from "./moments.ts";
+import { capitalized } from "./phrases.ts";
 import type { Subject } from "./subject.ts";
 
 interface IncidentDraft extends TimeSpan {

@@ -43,7 +43,7 @@ export function wholeEpisode(subject: Subject): Episode | null {
   if (faults.length === 0) return null;
   const harm = harmOf(subject, faults, to);
   const worst = worstMoment(harm, to);
-  const before = faults.filter(({ at }) => at <= worst);
+  const before = faults.filter(({ at }) => worst !== undefined && at <= worst);
   // A later fault of the servers only delays the moment at which a faulty holder is replaced.
   const own = before.findLast(({ process }) => process === harm.overlaps[0]?.first);
   const last = present(own ?? before.at(-1) ?? faults[0], "a fault");
@@ -51,14 +51,15 @@ export function wholeEpisode(subject: Subject): Episode | null {
   return { from, to, fault, faults, harm, repairs: repairsOf(subject, faults).filter(({ at }) => at <= to) };
 }
 
-/** The series of faults that has done the most harm. Null if the run has no fault. */
+/** The series of faults that has done the most harm, or else the last one. Null if the run has no fault. */
 export function mainEpisode(subject: Subject): Episode | null {
   const whole = wholeEpisode(subject);
   if (whole === null) return null;
   const timeout = electionTimeoutOf(subject);
   const series = united(activityIn(whole, subject), CALM * timeout + 2 * ttlOf(subject));
+  const isHarmless = worstMoment(whole.harm, subject.to) === undefined;
   const { from, to } = present(
-    series.findLast((one) => one.from <= whole.fault.at),
+    series.findLast((one) => isHarmless || one.from <= whole.fault.at),
     "the fault's series",
   );
   // Only a calm that is shown can prove that the last fault did no more harm.
@@ -69,17 +70,13 @@ export function mainEpisode(subject: Subject): Episode | null {
 }
 
 /** Two holders are worse than any stall, and a stall is worse than a failed write or a lost lock. */
-function worstMoment({ brokenAt, overlaps, stale, outages, failures, losses, idle }: Harm, end: Micros): Micros {
+function worstMoment(
+  { brokenAt, overlaps, stale, outages, failures, losses, idle }: Harm,
+  end: Micros,
+): Micros | undefined {
   const [longest] = closedAt(end, outages).sort((a, b) => b.to - b.from - (a.to - a.from));
   return (
-    brokenAt ??
-    overlaps[0]?.from ??
-    stale[0]?.at ??
-    longest?.from ??
-    failures[0]?.at ??
-    losses[0]?.to ??
-    idle[0]?.from ??
-    end
+    brokenAt ?? overlaps[0]?.from ?? stale[0]?.at ?? longest?.from ?? failures[0]?.at ?? losses[0]?.to ?? idle[0]?.from
   );
 }
 

@@ -8,8 +8,9 @@ import { isPartOfSiteEvent } from "../narrator/faults.ts";
 import { faultSentence } from "../narrator/incidents.ts";
 import { narrate } from "../narrator/narrate.ts";
 import { sentences } from "../narrator/narration.ts";
-import { capitalized, PRESENT, sentence } from "../narrator/phrases.ts";
+import { PRESENT, sentence } from "../narrator/phrases.ts";
 import type { Localized } from "../story.ts";
+import { capitalized } from "./phrases.ts";
 import type { Subject } from "./subject.ts";
 
 export interface Happening {

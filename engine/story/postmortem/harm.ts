@@ -1,8 +1,5 @@
 /** Finds what has gone wrong in a span of a run: for the writes, and for the lock. */
 import type { Micros } from "../../base/units.ts";
-import { backingSystemOf } from "../../labs/catalog.ts";
-import { SYSTEM_INFO } from "../../systems/all/about.ts";
-import type { SystemInfo } from "../../systems/contract/config.ts";
 import { type Account, leaderAt } from "../../trace/account.ts";
 import type { EndedWrite } from "../../trace/cost.ts";
 import { type Incident, incidentIn } from "../../trace/incident.ts";
@@ -51,7 +48,7 @@ export function harmOf(subject: Subject, faults: readonly Fault[], to: Micros): 
   const written = account.writes.filter(({ at }) => isWithin(at));
   return {
     incident: incidentIn({ ...account, cost: { ...account.cost, stalls: measured } }, { from, to }, to),
-    outages: begun(hasRaft(subject) ? stalls : vacancies(account, faults)),
+    outages: begun(subject.servers.hasRaft ? stalls : vacancies(account, faults)),
     failures: account.cost.writes.filter(({ fate, at }) => fate !== "succeeded" && isWithin(at)),
     losses: account.holds.filter(isLoss),
     overlaps: begun(account.overlaps),
@@ -61,11 +58,6 @@ export function harmOf(subject: Subject, faults: readonly Fault[], to: Micros): 
     refused: written.filter(({ fate }) => fate === "refused"),
     brokenAt: broken && isWithin(broken.at) ? broken.at : undefined,
   };
-}
-
-export function hasRaft({ spec: { config } }: Subject): boolean {
-  const about: SystemInfo | undefined = config.lab && SYSTEM_INFO[backingSystemOf(config.lab.system)];
-  return about === undefined || about.raft !== undefined;
 }
 
 /** The times from a fault that leaves no running primary until there is one again. */

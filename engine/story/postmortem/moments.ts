@@ -11,11 +11,12 @@ import { faultSentence } from "../narrator/incidents.ts";
 import { HANDOVER, stopsByItself } from "../narrator/locks.ts";
 import { narrate } from "../narrator/narrate.ts";
 import { goalName, type Narration, sentences } from "../narrator/narration.ts";
-import { capitalized, PAST, PRESENT, duration } from "../narrator/phrases.ts";
+import { PAST, PRESENT } from "../narrator/phrases.ts";
 import type { Localized } from "../story.ts";
 import { type Episode, quietTimeOf } from "./episode.ts";
 import { type Fault, type Happening, standingAt } from "./faults.ts";
-import { hasRaft, wasHeldUp } from "./harm.ts";
+import { wasHeldUp } from "./harm.ts";
+import { capitalized, duration } from "./phrases.ts";
 import { electionTimeoutOf, type Subject } from "./subject.ts";
 
 const namerOf =
@@ -33,7 +34,7 @@ export function faultMoment({ fault, faults, from }: Episode, subject: Subject):
   const others = together.filter((one) => one !== fault && !(joint && one.kind === fault.kind));
   // The last of several faults at one instant knows what is left of the quorum.
   const { text } = together.findLast((one) => one.text) ?? fault;
-  const isOfOne = joint !== false && !(hasRaft(subject) && alike.some((id) => account.servers.includes(id)));
+  const isOfOne = joint !== false && !(subject.servers.hasRaft && alike.some((id) => account.servers.includes(id)));
   const rest = [
     siteShare(fault, account),
     !isOfOne && text,
@@ -194,7 +195,7 @@ export function violationOf(
 export function recoveryOf(episode: Episode, subject: Subject): Happening | undefined {
   const { harm, repairs, fault } = episode;
   const [outage, failure] = [harm.outages.at(-1), harm.failures.at(-1)];
-  const lasting: Localized = hasRaft(subject)
+  const lasting: Localized = subject.servers.hasRaft
     ? ["Writes do not resume.", "写入没有恢复。"]
     : ["No primary takes over.", "没有主节点接任。"];
   if (outage?.to === null) return unrecovered(episode, subject.account, lasting);

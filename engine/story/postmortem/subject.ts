@@ -1,20 +1,21 @@
 /** The run that a postmortem is about. All its times are on the story's clock. */
 import type { Micros } from "../../base/units.ts";
 import type { Command, ProcessId } from "../../bus/command.ts";
-import type { RecordedStory } from "../../run/cases/case.ts";
 import type { RunSpec } from "../../run/config.ts";
 import type { RecordedAccount } from "../../run/record-account.ts";
 import { timingOf } from "../../systems/contract/config.ts";
-import { type Account, onClock } from "../../trace/account.ts";
+import type { Account } from "../../trace/account.ts";
 import type { EndedWrite } from "../../trace/cost.ts";
 import { isCounted } from "../../trace/incident.ts";
 import { memberNames } from "../../trace/short-names.ts";
 
 /** A replay holds a subject, so this file imports nothing of the replay's. */
-type TimeSpan = Readonly<Record<"from" | "to", Micros>>;
+type Span = Readonly<Record<"from" | "to", Micros>>;
 
-export interface Subject extends RecordedAccount, TimeSpan {
+export interface Subject extends RecordedAccount, Span {
   readonly spec: RunSpec;
+  /** What the catalogue says about them, so that a story's stage need not load it. `name` has their release. */
+  readonly servers: { readonly name: string; readonly hasRaft: boolean };
   readonly commands: readonly { readonly at: Micros; readonly command: Command }[];
 }
 
@@ -23,39 +24,12 @@ export interface ComparedSubject extends Subject {
   readonly name: readonly [english: string, chinese: string];
 }
 
-/** A run may have many thousands of these, and none is a fault by itself. */
-export const REQUESTS: ReadonlySet<Command["type"]> = new Set(["write", "read", "console", "outside"]);
-
-/**
- * @param recorded already on the story's clock, as in a replay
- * @param origin the simulation time at which that clock shows 0
- */
-export function subjectOf(run: RecordedStory, recorded: RecordedAccount, origin: Micros, span: TimeSpan): Subject {
-  const { account, broken } = recorded;
+/** The account with only the writes that say something about the servers. */
+export function withCountedWrites(account: Account): Account {
   const writes = [...account.cost.writes, ...registerWrites(account)].filter((write) =>
     isCounted(write, account.cost.stalls),
   );
-  return {
-    spec: run.spec,
-    commands: run.commands.flatMap(({ at, command }) =>
-      REQUESTS.has(command.type) ? [] : { at: at - origin, command },
-    ),
-    account: { ...account, cost: { ...account.cost, writes } },
-    broken,
-    from: span.from,
-    to: span.to,
-  };
-}
-
-/** Like `subjectOf`, for an account that is on the run's own clock. */
-export function subjectSince(
-  run: RecordedStory,
-  { account, broken }: RecordedAccount,
-  origin: Micros,
-  span: TimeSpan,
-): Subject {
-  const shifted = { account: onClock(account, origin, -origin), broken: broken && { at: broken.at - origin } };
-  return subjectOf(run, shifted, origin, span);
+  return { ...account, cost: { ...account.cost, writes } };
 }
 
 /** The Raft page's writes, in the form that etcd's have. */

@@ -74,11 +74,13 @@ export function logFace(scene: SceneContent, log: LogContent, lane: number): Log
   // The last of several low lanes has the row of indexes right under its cells.
   const isAboveIndexes = lane === members.length - 1 && !hasTermTags(layout);
   const missing = hasAlarmIn(scene, log, lane) ? [] : missingMarks(scene, log, lane);
+  // A count and a lag stand after the last cell, which is the place of an empty log's remark.
+  const isTaken = filled === 0 && (missing.length > 0 || count !== null);
   return {
     id,
     label: log.missing ? `${log.label}, ${FAULT_WORDS[language.lang].notReceived(log.missing.count)[0]}` : log.label,
     part: ["log", id],
-    marks: [...(missing.length > 0 && filled === 0 ? [] : remarkOf(scene, log, lane, first)), ...missing],
+    marks: [...(isTaken ? [] : remarkOf(scene, log, lane, first)), ...missing],
     cells: cells.map((cell) => cellFace(scene, lane, cell, tones)),
     commitBar: barAt === null ? null : { box: bar, marks: [plate(bar, { fill: tones.fill("ink") })] },
     count: count && countFace(scene, count, countOf(layout, lane, filled)),
