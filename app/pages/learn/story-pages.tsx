@@ -1,9 +1,14 @@
 /** The static pages at `story/ID/`: a case, a story's text for readers without JavaScript, and the 404 page. */
+import type { ReactNode } from "react";
 import { COMPARISONS } from "../../../engine/api/lock-labs.ts";
 import type { CaseOutcome, RunOutcome, StoryOutcome } from "../../../engine/api/catalogue.ts";
+import type { Lang } from "../../i18n/lang.ts";
+import { SIGN_MESSAGES } from "../signs/messages.ts";
+import { SignList } from "../signs/sign-list.tsx";
+import { isLessonId, type LessonId } from "../signs/signs.ts";
 import { scenesOf, termOf, textOf, titleOf } from "./entry.ts";
 import { groupOf } from "./cases-page.tsx";
-import { Bilingual } from "./messages.tsx";
+import { Bilingual, ENGLISH } from "./messages.tsx";
 import { Verdict } from "./rows.tsx";
 import { Axis, Legend, RunThumbnail, StoryThumbnail } from "./thumbnail.tsx";
 
@@ -63,7 +68,21 @@ export function ScenesPage({ story }: { readonly story: StoryOutcome }) {
           </li>
         ))}
       </ol>
+      {isLessonId(story.id) && <Signs lesson={story.id} />}
     </main>
+  );
+}
+
+const inBoth = (textIn: (lang: Lang) => string): ReactNode => (
+  <Bilingual render={(strings) => textIn(strings === ENGLISH ? "en" : "zh-CN")} />
+);
+
+function Signs({ lesson }: { readonly lesson: LessonId }): ReactNode {
+  return (
+    <section className="signs">
+      <h2>{inBoth((lang) => SIGN_MESSAGES[lang].title)}</h2>
+      <SignList lesson={lesson} translate={inBoth} />
+    </section>
   );
 }
 

@@ -1,11 +1,12 @@
 /** Everything about a story that its bar has no room for. It lies over the stage, which keeps its size. */
-import { useEffect } from "react";
+import { Suspense, useEffect } from "react";
 import { useReplayPlayback, useReplayState } from "../../playback/replay/use.ts";
 import { siteUrl } from "../../shared/url/site.ts";
 import { useStoryStrings } from "../../views/stage/words/strings.ts";
 import { Timeline } from "../../views/story/timeline/timeline.tsx";
 import { WhyButton } from "../../views/why-button/why-button.tsx";
 import css from "./drawer.module.css";
+import { RealEtcd } from "./lazy-real-etcd.ts";
 import { LESSON_MESSAGES } from "./messages.ts";
 import { SceneList } from "./scene-list.tsx";
 
@@ -58,6 +59,7 @@ function RelatedLinks() {
   const { controls, cases, category } = script;
   return (
     <>
+      <Suspense>{category === "running" && <RealEtcd />}</Suspense>
       {controls && <span>{strings.slider}</span>}
       {Object.entries(controls ?? {}).map(([name, question]) => (
         <a key={name} href={siteUrl(`?control=${name}`)}>
