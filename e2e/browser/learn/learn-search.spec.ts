@@ -122,3 +122,45 @@ test("a Chinese reader finds a definition, and a library's listing with Chinese 
   await page.locator(".rows a").first().click();
   await expect(page.locator("ol[data-language=java]")).toContainText("每次 get() 最多等 10 秒");
 });
+
+test("the lessons on running etcd come first for their subjects", async ({ page }) => {
+  await openSearch(page);
+  for (const [query, id] of Object.entries({
+    "slow disk": "slow-disk",
+    "availability zone outage": "lost-site",
+    "datacenter outage": "lost-site",
+    "flapping leader": "latency-spikes",
+    "asymmetric partition": "deaf-member",
+    "rolling upgrade": "rolling-restart",
+    SIGTERM: "rolling-restart",
+    "replace member": "replace-a-member",
+    机房断电: "lost-site",
+    滚动升级: "rolling-restart",
+  }))
+    expect.soft((await resultsOf(page, query)).ids[0], query).toBe(id);
+});
+
+test("a pasted log line leads to its lessons, and a lesson to etcd's signs and the ready incident", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await openSearch(page);
+  const line = '{"level":"warn","ts":"2026-03-04T09:12:44.031Z","msg":"prober detected unhealthy status","rtt":"0s"}';
+  await page.getByRole("searchbox").fill(line);
+  await expect(page.locator(".rows .row").first()).toContainText("All members of one site fall silent together.");
+  await expect(page.locator(".rows .row").nth(1)).toContainText("their round trips jump");
+  await page.locator(".rows a").first().click();
+
+  await page.getByRole("button", { name: "All scenes" }).click();
+  await page.getByRole("button", { name: "What a real etcd shows" }).click();
+  const sign = page.getByRole("dialog").getByText("prober detected unhealthy status");
+  await expect(sign).toBeHidden();
+  await page.getByText("Show it anyway").click();
+  await expect(sign).toBeVisible();
+  await page.keyboard.press("Escape");
+  await page.getByRole("list", { name: "Scenes" }).getByRole("button").last().click();
+  await expect(page.locator("[data-scene]").getByRole("link", { name: "Try it on your cluster" })).toHaveAttribute(
+    "href",
+    /\?sandbox=etcd&stack&incident=lost-site/,
+  );
+});

@@ -1,6 +1,7 @@
 /** The catalogue's search UI. The rows in the page are the index, and the results are copies of them. */
 import { SECOND } from "../../../../engine/index.ts";
 import { setQuery, withAppearance } from "../../../shared/url/location.ts";
+import { LESSONS, type Sign } from "../../signs/signs.ts";
 import { axisFor, percent, ticksOf } from "../axis.ts";
 import { all, queryValue, one } from "./document.ts";
 import { loadIndexFile, type ManualEntry } from "./index-files.ts";
@@ -123,7 +124,26 @@ function show(index: Index<Entry>, query: string, ending: string): void {
     radio.disabled = ended(radio.value).length === 0;
   }
   draw(ended(chosen), results.answer);
+  if (results.sign !== undefined) explain(results.sign);
 }
+
+/** Each of the sign's lessons says what tells its incident apart, and the first also says what the sign means. */
+function explain({ text, condition, lessons }: Sign): void {
+  const rows = all(".rows .row").flatMap((row) => {
+    const lesson = lessons.find((id) => id === row.dataset["id"]);
+    return lesson === undefined ? [] : [{ row, lesson }];
+  });
+  for (const [i, { row, lesson }] of rows.entries())
+    for (const [side, span] of all(".text > [lang]", row).entries()) {
+      const clue = elementOf("b", LESSONS[lesson].clue[side] ?? "");
+      const meaning = [elementOf("code", text), " — ", condition[side] ?? "", document.createElement("br")];
+      span.replaceChildren(...(i === 0 ? meaning : []), clue);
+      span.style.overflowWrap = "anywhere";
+    }
+}
+
+const elementOf = (tag: "b" | "code", textContent: string): HTMLElement =>
+  Object.assign(document.createElement(tag), { textContent });
 
 function showGaps(gaps: readonly Gap[]): void {
   for (const sentence of all("[data-gap]")) {

@@ -1,7 +1,9 @@
 /** Ranks the site's pages for a query with MiniSearch (BM25), and by how much of the query each page covers. */
 import MiniSearch, { type SearchResult } from "minisearch";
+import { DEADLINE, type Sign } from "../../signs/signs.ts";
 import { PAPER_NAME, QUESTION } from "./ids.ts";
 import { INTRODUCTIONS, KEYWORDS } from "./keywords.ts";
+import { messageOf, plainOf, signIn } from "./pasted.ts";
 import { nearestSpelling } from "./spelling.ts";
 import { NOT_COVERED, SYNONYMS } from "./vocabulary.ts";
 import { isPhrase, neighboursIn, splitCamelCase, termsOf, tokensOf, type Word, wordsOf } from "./words.ts";
@@ -29,6 +31,8 @@ export interface Results<Entry> {
   readonly notCovered: readonly string[];
   /** The query's other words that no entry has. */
   readonly unknown: readonly string[];
+  /** The message, metric or alert of etcd that the query contains. Its lessons lead the entries. */
+  readonly sign?: Sign;
 }
 
 const BOOSTS = { names: 3, keywords: 2.5, neighbours: 2, text: 2, body: 0.5 };
@@ -47,6 +51,8 @@ const SCORE_SHARE_MIN = 0.1;
 const FIRST_FEW = 8;
 /** A question leads only if its title and keywords have a phrase of the query, and this share of its words. */
 const QUESTION_SHARE_MIN = 0.7;
+/** A keyword of this many words in a pasted line says more than the timeout that the line reports. */
+const MESSAGE_WORDS_MIN = 4;
 
 /** The form in which a query is compared with a whole id or title, so that `voted_for` is `votedFor`. */
 const exactFormOf = (text: string): string => tokensOf(text.replace(PAPER_NAME, "")).join("");
@@ -80,7 +86,7 @@ export class Index<Entry extends Searchable> {
     for (const entry of entries) {
       const { id, names, aliases = [], text, body = "" } = entry;
       const i = this.#entries.push(entry) - 1;
-      const keywords = KEYWORDS[id]?.split(/,\s+/) ?? [];
+      const keywords = keywordsOf(id);
       // An alias that repeats a title would count its words twice.
       for (const alias of aliases)
         if (!names.some((name) => name.includes(alias))) keywords.push(...new Set([alias, splitCamelCase(alias)]));
@@ -104,6 +110,15 @@ export class Index<Entry extends Searchable> {
   }
 
   search(query: string): Results<Entry> {
+    const sign = signIn(query);
+    if (sign === undefined) return this.#searchWords(messageOf(query));
+    const quoted = sign === DEADLINE ? this.#entries.filter((entry) => isQuoted(entry, plainOf(query))) : [];
+    const lessons = sign.lessons.flatMap((lesson) => this.#entries.filter(({ id }) => id === lesson));
+    const entries = [...new Set([...quoted, ...lessons, ...this.#searchWords(sign.text).entries])];
+    return { entries, answer: undefined, notCovered: [], unknown: [], sign };
+  }
+
+  #searchWords(query: string): Results<Entry> {
     const tokens = tokensOf(this.#splitUnknownNames(query.replace(HOW_IT_WORKS, ""))).slice(0, TOKENS_MAX);
     const words = wordsOf(tokens.map((token) => this.#corrected(token)));
     const known = words.filter((word) => this.#has(word));
@@ -179,6 +194,15 @@ export class Index<Entry extends Searchable> {
   #corrected(token: string): string {
     return this.#isKnown(token) ? token : (nearestSpelling(token, this.#dictionary) ?? token);
   }
+}
+
+const keywordsOf = (id: string): string[] => KEYWORDS[id]?.split(/,\s+/) ?? [];
+
+/** Whether the line has one of the entry's long keywords, such as "failed to renew lease". */
+function isQuoted({ id, aliases = [] }: Searchable, line: string): boolean {
+  return [...keywordsOf(id), ...aliases]
+    .map(plainOf)
+    .some((phrase) => phrase.trim().split(" ").length >= MESSAGE_WORDS_MIN && line.includes(phrase));
 }
 
 const textsOf = (words: readonly Word[]): string[] => [...new Set(words.map(({ text }) => text))];
