@@ -171,6 +171,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
 export const INTRODUCTIONS: Readonly<Record<string, readonly string[]>> = {
   "first-election": ["vote", "raft", "consensus", "raft consensus", "election", "leader election"],
   "one-put": ["etcd"],
+  "member-restart": ["restart"],
   "pause-open-write": ["lock", "distributed lock"],
   lease: ["lease"],
   "thundering-herd": ["herd"],
