@@ -1,6 +1,5 @@
 /** Engine entry point for the lock labs. The app loads it when it shows one. */
 export {
-  formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
   LAB_SYSTEMS,
@@ -10,6 +9,7 @@ export {
   serverOptionsOf,
   releaseOf,
 } from "../labs/config.ts";
+export { formatValue } from "../labs/time-limits.ts";
 export { checkLab, type LabProblem, labProblem } from "../labs/validation.ts";
 export { COMPARISONS, type Comparison } from "../labs/compare.ts";
 export { DECLARED, backingSystemOf } from "../labs/catalog.ts";

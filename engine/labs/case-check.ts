@@ -4,7 +4,8 @@
  */
 import { type Micros, MS, SECOND } from "../base/units.ts";
 import type { ProcessId } from "../bus/command.ts";
-import { clientIds, formatValue, type LabConfig, programOf, RESOURCE } from "./config.ts";
+import { clientIds, type LabConfig, programOf, RESOURCE } from "./config.ts";
+import { formatValue } from "./time-limits.ts";
 import type { Expectation } from "./expectation.ts";
 import type { LabCase, StoryStep, When } from "./case.ts";
 import { programNamed } from "./systems.ts";

@@ -9,7 +9,6 @@ import { backingSystemOf, declarationOf, DECLARED, SYSTEM_BY_PROGRAM } from "./c
 import {
   DEFAULT_PARAMS,
   DESCRIBED_FIELDS,
-  formatValue,
   LAB_CLIENTS_MAX,
   LAB_SERVERS_MAX,
   LAB_WRITES_MAX,
@@ -20,8 +19,8 @@ import {
   programOf,
   releaseOf,
   serverOptionsOf,
-  timeLimitsOf,
 } from "./config.ts";
+import { formatValue, timeLimitsOf } from "./time-limits.ts";
 import { OWN_CLIENTS_MAX } from "./own/source.ts";
 import type { LockParams } from "./program.ts";
 

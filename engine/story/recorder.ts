@@ -16,7 +16,7 @@ import type { Flight, MemberView } from "../trace/view.ts";
 import type { TracedLog } from "../verify/raft-log.ts";
 import type { State } from "../verify/state.ts";
 import { CloseUpRecorder } from "./recorders/close-up.ts";
-import { isCrowded } from "./recorders/program-sample.ts";
+import { isCrowded } from "./recorders/lab-samples.ts";
 import type { LabConfig } from "../labs/config.ts";
 import { ProgramsRecorder } from "./recorders/programs.ts";
 import { ServersRecorder } from "./recorders/servers.ts";

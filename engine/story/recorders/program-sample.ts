@@ -2,10 +2,8 @@
 import type { Micros } from "../../base/units.ts";
 import { type LabSystem, namesOf } from "../../labs/catalog.ts";
 import { mainThreadOf, variableOf } from "../../labs/threads.ts";
-import { type LabClientView, type LabView, type Standing, hostRoleOf } from "../../trace/lab-view.ts";
-import { CARDS_MAX, type HostSample, type ProgramSample } from "../lab-replay.ts";
-
-export const isCrowded = (lab?: LabView): boolean => lab !== undefined && lab.clients.length > CARDS_MAX;
+import type { LabClientView, LabView, Standing } from "../../trace/lab-view.ts";
+import type { ProgramSample } from "../lab-replay.ts";
 
 /** The standings in which the servers list the client as the holder. */
 const LISTED: readonly Standing[] = ["holder", "unaware", "releasing", "abandoned", "manual"];
@@ -38,25 +36,4 @@ export function sampleOf(client: LabClientView, lab: LabView, startsAt: Micros):
     ...(watches !== null && { watches }),
     ...(step?.replace(/^\d+ /, "") === names.steps.write && { write: waits === "answer" ? "sent" : "ready" }),
   };
-}
-
-/** Leaves out what a crowd's tiles do not show, because each handover would change every client's sample. */
-export function inCrowd(whole: ProgramSample): ProgramSample {
-  const { write: _, place, lease, ...sample } = whole;
-  return { ...sample, step: null, place: place && Math.min(place, 2), lease: place === 0 ? lease : null };
-}
-
-export function variablesOf({ variables }: LabClientView): Readonly<Record<string, string>> {
-  return Object.fromEntries(variables.map(({ name, value }) => [name, value]));
-}
-
-export function hostsOf(lab: LabView): HostSample[] {
-  const { servers, copies, sessions } = lab;
-  return servers.map(({ id, role }) => ({
-    id,
-    role: hostRoleOf(lab, id) ?? role,
-    ...(copies !== undefined && { keeps: copies[id] ?? null }),
-    ...(sessions !== undefined &&
-      servers.length === 1 && { sessions: isCrowded(lab) ? sessions.slice(0, 2) : sessions }),
-  }));
 }

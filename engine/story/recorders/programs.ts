@@ -16,7 +16,8 @@ import type { State } from "../../verify/state.ts";
 import type { ClientServerMessage, HostSample, ProgramSample, RowSample } from "../lab-replay.ts";
 import type { QueueChange, Replay } from "../replay.ts";
 import { LineTracker } from "./line-tracker.ts";
-import { hostsOf, inCrowd, isCrowded, variablesOf, sampleOf } from "./program-sample.ts";
+import { hostsOf, inCrowd, isCrowded, variablesOf } from "./lab-samples.ts";
+import { sampleOf } from "./program-sample.ts";
 import { appendIfChanged, type TrackWriter } from "./track-writer.ts";
 
 interface ProgramTracks {

@@ -4,7 +4,8 @@
  */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS, SECOND } from "../../../base/units.ts";
-import { clientIds, type LabClientSpec, type LabConfig, paramsOf, timeLimitsOf } from "../../../labs/config.ts";
+import { clientIds, type LabClientSpec, type LabConfig, paramsOf } from "../../../labs/config.ts";
+import { timeLimitsOf } from "../../../labs/time-limits.ts";
 import { hasTrials } from "../../../labs/own/driver.ts";
 import type { LockParams } from "../../../labs/program.ts";
 import type { RunSpec } from "../../../run/config.ts";

@@ -4,7 +4,8 @@
  */
 import { present } from "../../../base/assert.ts";
 import { type Micros, MS } from "../../../base/units.ts";
-import { formatValue, type LabConfig, OWN_TIME_LIMITS } from "../../../labs/config.ts";
+import { type LabConfig } from "../../../labs/config.ts";
+import { formatValue, OWN_TIME_LIMITS } from "../../../labs/time-limits.ts";
 import { CONTENDERS, withClients, withParams } from "../../../labs/form.ts";
 import type { ImportedFiles } from "../../../labs/own/draft.ts";
 import { isDraft, joinSource, splitSource } from "../../../labs/own/driver.ts";

@@ -1,7 +1,8 @@
 /** Withholds the verdict on a pasted module when it may come from a guess in the drafted driver. */
 import { present } from "../../../base/assert.ts";
 import { SECOND } from "../../../base/units.ts";
-import { formatValue, type LabConfig, OWN_TIME_LIMITS } from "../../../labs/config.ts";
+import { type LabConfig } from "../../../labs/config.ts";
+import { formatValue, OWN_TIME_LIMITS } from "../../../labs/time-limits.ts";
 import { withParams } from "../../../labs/form.ts";
 import { isBesideMistakes, openPointsIn } from "../../../labs/own/draft.ts";
 import { joinSource, splitSource } from "../../../labs/own/driver.ts";

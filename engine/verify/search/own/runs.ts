@@ -1,6 +1,7 @@
 /** The small runs in which a user's program is measured: a client alone, and a rival against a stopped holder. */
 import { type Micros, SECOND } from "../../../base/units.ts";
-import { type LabConfig, OWN_TIME_LIMITS } from "../../../labs/config.ts";
+import { type LabConfig } from "../../../labs/config.ts";
+import { OWN_TIME_LIMITS } from "../../../labs/time-limits.ts";
 import type { LabEvent } from "../../../labs/events.ts";
 import { LabFold, WHOLE_HISTORY } from "../../../labs/fold/fold.ts";
 import { isHolderShown, OWN_CLIENTS_MAX } from "../../../labs/own/source.ts";

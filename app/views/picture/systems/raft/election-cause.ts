@@ -1,5 +1,5 @@
 /** Finds the cause of the election whose steps are shown, and words it as their first. */
-import { causeAt, causeWords, type ElectionCause, PAST, PRESENT } from "../../../../../engine/api/incidents.ts";
+import { causeAt, causeWords, type ElectionCause, PAST, PRESENT } from "../../../../../engine/api/election-causes.ts";
 import type { ProcessId } from "../../../../../engine/index.ts";
 import type { Lang } from "../../../../i18n/lang.ts";
 import { defineMessages, inLang } from "../../../../i18n/messages.ts";

@@ -1,7 +1,8 @@
 /** Finds the key of a user's lock in Redis or etcd, and measures its TTL. */
 import { present } from "../../../../../base/assert.ts";
 import { HOUR, type Micros, MS, SECOND } from "../../../../../base/units.ts";
-import { type LabConfig, OWN_TIME_LIMITS } from "../../../../../labs/config.ts";
+import { type LabConfig } from "../../../../../labs/config.ts";
+import { OWN_TIME_LIMITS } from "../../../../../labs/time-limits.ts";
 import { withParams } from "../../../../../labs/form.ts";
 import { isHolderShown, type LabSource } from "../../../../../labs/own/source.ts";
 import type { SystemRegistry } from "../../../../../run/registry.ts";
