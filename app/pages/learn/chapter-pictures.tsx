@@ -1,4 +1,4 @@
-/** The five fixed pictures of Learn. A poster's text would be too small at this size. */
+/** The fixed pictures of Learn. A poster's text would be too small at this size. */
 import type { ReactNode } from "react";
 import type { CHAPTERS } from "../../../engine/api/catalogue.ts";
 
@@ -139,12 +139,17 @@ export const CHAPTER_PICTURES: Readonly<Record<(typeof CHAPTERS)[number], ReactN
   ),
   running: (
     <Picture>
-      <Box x={30} y={22} width={90} look="newest" text="n2" />
-      <path className="wire" d="M128 30l10 10m0-10-10 10" />
-      <Box x={190} y={54} width={100} look="newest" text="n1" />
-      <Box x={30} y={88} width={90} height={14} />
-      <Box x={126} y={88} width={58} height={14} look="stale" />
-      <Box x={190} y={88} width={100} height={14} />
+      {[26, 64, 102].map((y, i) => (
+        <g key={y}>
+          <Box x={36} y={y - 12} width={264} height={24} />
+          <Member x={36} y={y} name={`n${i + 1}`} />
+        </g>
+      ))}
+      <Box x={60} y={14} width={70} height={24} look="leader" />
+      <Box x={134} y={14} width={110} height={24} look="stale" />
+      <path className="clash" d="M184 21l10 10m0-10-10 10" />
+      <Box x={172} y={52} width={28} height={24} look="candidate" />
+      <Box x={204} y={52} width={96} height={24} look="leader" />
     </Picture>
   ),
   today: (
