@@ -1,4 +1,5 @@
 /** Engine entry point for the incidents that a page stages. The worker does the staging. */
+export { fitsOwnCluster } from "../incidents/clusters.ts";
 export {
   FAULT_FIGURES,
   INCIDENT_IDS,

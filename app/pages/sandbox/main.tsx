@@ -4,6 +4,7 @@ import { picturedIn } from "../../../engine/index.ts";
 import { useLang, useMessages } from "../../i18n/store.ts";
 import { useRunState, useView } from "../../playback/live/use.ts";
 import { Button } from "../../shared/ui/button.tsx";
+import { queryParam } from "../../shared/url/location.ts";
 import { siteUrl, storyPath } from "../../shared/url/site.ts";
 import { mayNeedRecovery } from "../../shared/view/facts.ts";
 import { awaitsEngine, showsLayers, subjectOf } from "../../playback/store/selectors.ts";
@@ -26,6 +27,7 @@ const Problems = lazyPanel(() => import("../../views/live/cluster/panics.tsx"));
 const DisabledRulesBanner = lazyPanel(() => import("../../views/live/panels/disabled-rules-banner.tsx"));
 const DescribeEntry = lazyPanel(() => import("./describe-entry.tsx"));
 const IncidentsDialog = lazyPanel(() => import("../../views/live/incidents/dialog.tsx"));
+const RequestedIncident = lazyPanel(() => import("./requested-incident.tsx"));
 const IncidentPanel = lazyPanel(() => import("../../views/live/incidents/panel.tsx"));
 const Branches = lazyPanel(() => import("./branch-buttons.tsx"));
 const BranchesDialog = lazyPanel(() => import("../../features/branches/dialog.tsx"));
@@ -111,6 +113,7 @@ export function Main({ plain, loading, tools, show }: Props) {
         {needsRecovery ? <Problems onTab={show} /> : null}
       </div>
       {isChoosing && <IncidentsDialog onClose={() => setChoosing(false)} />}
+      {queryParam("incident") !== null && <RequestedIncident />}
       {compared === undefined ? null : <BranchesDialog compared={compared} topology={topology} />}
     </main>
   );

@@ -1,5 +1,13 @@
 /** Starts a staged incident or its cure in the live player. Loaded on first use. */
-import { type Both, type Branches, isEqual, type Micros, type RunSpec, SECOND } from "../../../engine/index.ts";
+import {
+  type Both,
+  type Branches,
+  isEqual,
+  type Micros,
+  type RunConfig,
+  type RunSpec,
+  SECOND,
+} from "../../../engine/index.ts";
 import type { Incident } from "../../../engine/api/incidents.ts";
 import {
   type IncidentId,
@@ -18,10 +26,16 @@ const LEAD: Micros = SECOND;
 /** At normal speed, no incident plays for longer than this. */
 const PLAYS_FOR: Micros = 20 * SECOND;
 
-export async function startIncident(player: LivePlayback, id: IncidentId, signal: AbortSignal): Promise<void> {
+/** @param cluster takes the place of the current run's cluster */
+export async function startIncident(
+  player: LivePlayback,
+  id: IncidentId,
+  signal: AbortSignal,
+  cluster?: RunConfig,
+): Promise<void> {
   const { spec, incident } = readRunState(player.runId);
   const request = player.latestRequest;
-  const base = { seed: spec.seed, config: incident?.base ?? spec.config };
+  const base = { seed: spec.seed, config: cluster ?? incident?.base ?? spec.config };
   const staged = await player.compute((engine) => engine.stageIncident(id, base));
   if (request === player.latestRequest && !signal.aborted) await playSide(player, staged, 0, {});
 }

@@ -41,3 +41,43 @@ test("on a phone's home page, a lost site costs the lock, and a third site keeps
   await button(panel, "Cure: Spread the members as 2+2+1").click();
   await expect(panel.getByRole("row", { name: /The lock/ }).getByRole("cell")).toHaveText(["A lost it", "A kept it"]);
 });
+
+test("a URL's incident plays on the tab's own cluster, once that cluster can have it", async ({ page }) => {
+  const dialog = page.getByRole("dialog", { name: "Describe your cluster" });
+  const name = dialog.getByLabel("Name of member 1");
+  const play = button(dialog, "Play it on this cluster");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("/?sandbox=etcd&stack&incident=flood");
+  await expect(page.getByText("incident=flood is not valid here")).toBeVisible();
+
+  await page.goto("/?sandbox=etcd&stack&incident=lost-site");
+  await expect(dialog).toContainText("Incident to play: Lost site.");
+  await expect(button(dialog, "Two sites")).toHaveAttribute("aria-pressed", "true");
+  await page.keyboard.press("Escape");
+  await expect(page).toHaveURL(/\?sandbox=etcd&stack$/);
+  await expect(page.locator("[data-incident]")).toHaveCount(0);
+
+  await page.goto("/?sandbox=etcd&stack&incident=slow-disk");
+  await name.fill("alpha");
+  await name.press("Enter");
+  await expect(page.getByRole("region", { name: "Slow disk" })).toBeVisible();
+  await expect(dialog).toBeHidden();
+
+  await page.goto("/?sandbox=etcd&stack&incident=lost-site");
+  await expect(name).toHaveValue("alpha");
+  await play.click();
+  await expect(dialog.getByRole("alert")).toHaveText(/cannot have this incident.*two or three sites/);
+  await expect(dialog.getByRole("alert")).toBeFocused();
+  expect((await new AxeBuilder({ page }).include("dialog").analyze()).violations).toEqual([]);
+  await button(dialog, "Two sites").click();
+  await play.click();
+  await expect(dialog).toBeHidden();
+  await page.reload();
+  await expect(page.getByRole("region", { name: "Lost site" })).toBeVisible();
+  await expect(page.locator("[data-picture]")).toContainText("alpha");
+  await expect(dialog).toBeHidden();
+  // The run that the incident has replaced is offered in a new tab, beside the new one.
+  const kept = await page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.includes("changed-run")));
+  expect(kept.filter(([, run]) => run.includes("slow-disk"))).toHaveLength(1);
+});

@@ -2,6 +2,7 @@
 import type { FormEvent } from "react";
 import { flushSync } from "react-dom";
 import type { RunConfig } from "../../../../engine/index.ts";
+import { fitsOwnCluster, type IncidentId } from "../../../../engine/api/staged-incidents.ts";
 import { useMessages } from "../../../i18n/store.ts";
 import type { LivePlayback } from "../../../playback/live/controls.ts";
 import { startLab } from "../../../playback/live/start-lab.ts";
@@ -11,10 +12,12 @@ import controls from "../../../shared/ui/controls.module.css";
 import { Dialog } from "../../../shared/ui/dialog.tsx";
 import { returnFocus } from "../../../shared/ui/focus.ts";
 import { CLUSTER_MESSAGES } from "../cluster/messages.ts";
+import { INCIDENT_MESSAGES } from "../incidents/messages.ts";
+import { useStaging } from "../incidents/use-staging.ts";
 import { descriptionOf, problemsOf } from "./check.ts";
 import { described, undescribed } from "./config.ts";
 import css from "./describe.module.css";
-import { PRESETS, withPreset } from "./draft.ts";
+import { type Draft, draftOf, PRESETS, withPreset } from "./draft.ts";
 import type { FieldsProps } from "./fields.ts";
 import { Members } from "./members.tsx";
 import { DESCRIBE_MESSAGES } from "./messages.ts";
@@ -34,14 +37,33 @@ function pressAndVanish(action: () => void): void {
   returnFocus();
 }
 
-export default function DescribeDialog({ onClose }: { readonly onClose: () => void }) {
+interface Props {
+  /** The incident to play on the cluster. */
+  readonly incident?: IncidentId;
+  /** Another run's described cluster, to start from if this run has none. */
+  readonly earlier?: RunConfig | undefined;
+  readonly onClose: () => void;
+}
+
+function suggestedDraft(config: RunConfig, incident: IncidentId | undefined): Draft {
+  const draft = draftOf(config);
+  return incident === "lost-site" && config.topology === undefined ? withPreset(draft, PRESETS[1]) : draft;
+}
+
+export default function DescribeDialog({ incident, earlier, onClose }: Props) {
   const messages = useMessages(DESCRIBE_MESSAGES);
   const { close } = useMessages(CLUSTER_MESSAGES);
   const player = usePlayer();
-  const { seed, config } = useRunState((state) => state.spec);
-  const { work, setWork, discard, finish } = useDraft(config);
+  const { incidents, staging } = useMessages(INCIDENT_MESSAGES);
+  const seed = useRunState(({ spec }) => spec.seed);
+  // An earlier incident may have moved the run to an example cluster, or to its cure's.
+  const config = useRunState((state) => (incident && state.incident?.base) ?? state.spec.config);
+  const { work, setWork, discard, finish } = useDraft(config, suggestedDraft(earlier ?? config, incident));
+  const { isStaging, stage, cancel } = useStaging(onClose);
   const { draft } = work;
   const problems = problemsOf(draft, config);
+  const cluster = problems.size === 0 ? described(config, descriptionOf(draft)) : null;
+  const misfit = incident && cluster && !fitsOwnCluster(incident, cluster) ? messages.misfit(incident) : null;
   const fields: FieldsProps = {
     draft,
     problemAt: (field) => {
@@ -59,13 +81,20 @@ export default function DescribeDialog({ onClose }: { readonly onClose: () => vo
     event.preventDefault();
     // React passes the event on to a settings form that has opened this dialog.
     event.stopPropagation();
-    if (problems.size === 0) start(described(config, descriptionOf(draft)));
-    else event.currentTarget.querySelector<HTMLElement>("input[aria-invalid=true]")?.focus();
+    if (cluster === null || misfit !== null)
+      event.currentTarget.querySelector<HTMLElement>("input[aria-invalid=true], [data-misfit]")?.focus();
+    else if (incident) stage(incident, cluster);
+    else start(cluster);
   };
 
   return (
-    <Dialog wide title={messages.heading} close={close} onClose={onClose}>
+    <Dialog wide title={messages.heading} close={close} onClose={cancel}>
       <form className={css["form"]} onSubmit={submit}>
+        {incident && (
+          <p>
+            <strong>{messages.willPlay(incidents[incident].name)}</strong> {incidents[incident].fault}
+          </p>
+        )}
         <div className={css["presets"]} role="group" aria-label={messages.presets}>
           {PRESETS.map((preset) => (
             <Button
@@ -85,14 +114,19 @@ export default function DescribeDialog({ onClose }: { readonly onClose: () => vo
           </div>
         </div>
         <Tolerance draft={draft} />
+        {misfit && (
+          <p role="alert" tabIndex={-1} className={controls["problem"]} data-misfit>
+            {misfit}
+          </p>
+        )}
         <div className={css["buttons"]}>
           <Button type="submit" look="solid">
-            {messages.start}
+            {incident ? messages.play : messages.start}
           </Button>
           {discard && <Button onClick={() => pressAndVanish(discard)}>{messages.discard}</Button>}
-          {config.topology && <Button onClick={() => start(undescribed(config))}>{messages.reset}</Button>}
-          <p className={controls["what"]}>
-            {messages.newRun} {config.lab === undefined && messages.noServices}
+          {config.topology && !incident && <Button onClick={() => start(undescribed(config))}>{messages.reset}</Button>}
+          <p className={controls["what"]} aria-live="polite">
+            {isStaging ? staging : messages.newRun} {config.lab === undefined && messages.noServices}
           </p>
         </div>
       </form>

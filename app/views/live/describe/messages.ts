@@ -1,4 +1,5 @@
 import { LATENCY_MAX, MEMBERS_MAX, MS } from "../../../../engine/index.ts";
+import type { IncidentId } from "../../../../engine/api/staged-incidents.ts";
 import { NAME_LENGTH_MAX, SITE_NAME_MAX } from "../../../../engine/api/topology.ts";
 import { defineMessages } from "../../../i18n/messages.ts";
 import type { FieldProblem } from "./check.ts";
@@ -83,6 +84,10 @@ export const DESCRIBE_MESSAGES = defineMessages({
     cannotLose: (site: string, left: number) => `Cannot lose ${site}: ${counted(left, "member")} left`,
     tooFar: "A round trip takes more than half the election timeout, so the members may fail to elect a leader.",
     start: "Start this cluster",
+    willPlay: (incident: string) => `Incident to play: ${incident}.`,
+    play: "Play it on this cluster",
+    misfit: (id: IncidentId) =>
+      `This cluster cannot have this incident. Give it ${id === "replacement" ? `3 to ${MEMBERS_MAX - 1}` : "at least 3"} members${id === "lost-site" ? " in two or three sites" : ""}.`,
     discard: "Discard changes",
     reset: "Back to the default cluster",
     newRun: "Starting replaces the current run.",
@@ -147,6 +152,10 @@ export const DESCRIBE_MESSAGES = defineMessages({
     cannotLose: (site, left) => `不能失去 ${site}：只剩 ${left} 个成员`,
     tooFar: "一次往返超过选举超时的一半，成员可能选不出领导者。",
     start: "启动这个集群",
+    willPlay: (incident) => `将要演示的事故：${incident}。`,
+    play: "在这个集群上演示",
+    misfit: (id) =>
+      `这个集群无法演示该事故。它需要${id === "replacement" ? ` 3 到 ${MEMBERS_MAX - 1}` : "至少 3"} 个成员${id === "lost-site" ? "，分布在两个或三个站点" : ""}。`,
     discard: "放弃修改",
     reset: "恢复默认集群",
     newRun: "启动后会替换当前的运行。",

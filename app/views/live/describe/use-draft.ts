@@ -1,7 +1,7 @@
 /** Keeps what the user has typed while the dialog is closed. */
 import { create } from "zustand";
 import type { RunConfig } from "../../../../engine/index.ts";
-import { draftOf } from "./draft.ts";
+import { type Draft, draftOf } from "./draft.ts";
 import type { Work } from "./work.ts";
 
 /** All runs without a description share one draft, so it follows the user from page to page. */
@@ -19,10 +19,11 @@ interface DraftState {
   readonly finish: () => void;
 }
 
-export function useDraft(config: RunConfig): DraftState {
+/** @param suggested the first draft, if the run has no description */
+export function useDraft(config: RunConfig, suggested?: Draft): DraftState {
   const running = draftOf(config);
   const key = config.topology ? JSON.stringify(running) : UNDESCRIBED;
-  const work = useWork((all) => all[key]) ?? { draft: running };
+  const work = useWork((all) => all[key]) ?? { draft: config.topology ? running : (suggested ?? running) };
   const isEdited = JSON.stringify(work.draft) !== JSON.stringify(running);
   return {
     work,
