@@ -45,9 +45,12 @@ interface Props {
   readonly onClose: () => void;
 }
 
+/** A reader who has described no cluster starts from one on which the incident happens. */
 function suggestedDraft(config: RunConfig, incident: IncidentId | undefined): Draft {
   const draft = draftOf(config);
-  return incident === "lost-site" && config.topology === undefined ? withPreset(draft, PRESETS[1]) : draft;
+  if (config.topology !== undefined) return draft;
+  if (incident === "lost-site") return withPreset(draft, PRESETS[1]);
+  return incident === "deaf-member" ? { ...draft, preVote: false } : draft;
 }
 
 export default function DescribeDialog({ incident, earlier, onClose }: Props) {

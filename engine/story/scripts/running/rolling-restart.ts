@@ -33,7 +33,7 @@ export const ROLLING_RESTART: ScriptedStory = {
     title: ["Each member\nrestarts in turn.", "各个成员\n依次重启。"],
     titleClaims: [down(N1), down(N3), down(N2)],
     topic: ["A rolling restart", "滚动重启"],
-    poster: 21.8,
+    poster: 21.4,
     speed: 1,
     staging: STAGING,
     scenes: [
