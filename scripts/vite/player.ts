@@ -44,7 +44,9 @@ const STARTUP = ["app/pages/embed/main.ts", "app/pages/embed/host.ts"].map(sourc
 
 const STACK = sourceId(LAYER_VIEWS.etcd);
 const TERMINALS = sourceId(LAYER_VIEWS.terminals);
-const ON_ETCD = [TERMINALS, sourceId(LAYER_VIEWS.tour), sourceId(LAYER_VIEWS.lanes)];
+const LANES = sourceId(LAYER_VIEWS.lanes);
+const FIGURE = sourceId(LAYER_VIEWS.figure);
+const ON_ETCD = [TERMINALS, sourceId(LAYER_VIEWS.tour), LANES];
 const OTHER_PICTURES = [LAYER_VIEWS.redis, LAYER_VIEWS.zookeeper, LAYER_VIEWS.register].map(sourceId);
 const OTHER_LIVE_PICTURES = [
   "app/pages/embed/live/live-stage.tsx",
@@ -182,7 +184,9 @@ function groupChunks(outputs: readonly OutputChunk[]): (output: OutputChunk) => 
   const drawing = closure(sourceId(LAYER_VIEWS.drawing));
   const terminals = closure(TERMINALS);
   const ring = closure(sourceId(LAYER_VIEWS.register));
-  const pages = closure(STACK, ...WITHOUT_ENGINE);
+  const lanes = closure(LANES);
+  const figure = closure(FIGURE);
+  const pages = closure(STACK, ...WITHOUT_ENGINE.filter((id) => id !== FIGURE));
   const worker = closure(WORKER_ENTRY);
   const otherPictures = closure(...OTHER_PICTURES, ...OTHER_LIVE_PICTURES);
   const withoutPicture = closure(
@@ -201,7 +205,8 @@ function groupChunks(outputs: readonly OutputChunk[]): (output: OutputChunk) => 
         return stack.has(output) ? "drawing-stack" : terminals.has(output) ? "drawing-terminals" : "drawing";
       if (stack.has(output))
         return withoutPicture.has(output) ? "stack-parts" : otherPictures.has(output) ? "stack-shared" : "stack-etcd";
-      if (terminals.has(output) && !withoutPicture.has(output) && !ring.has(output)) return "stack-terminals";
+      if (terminals.has(output) && !withoutPicture.has(output) && !ring.has(output))
+        return lanes.has(output) ? "stack-etcd" : "stack-terminals";
       const isSmall =
         output.code.length < SMALL_BELOW &&
         !beforePlaying.has(output) &&
@@ -209,7 +214,7 @@ function groupChunks(outputs: readonly OutputChunk[]): (output: OutputChunk) => 
       return isSmall ? "small" : nameOf(output.fileName);
     }
     const group = worker.has(output) ? "core" : users.join("-");
-    return `${pages.has(output) ? "shared" : "engine"}-${group}`;
+    return `${pages.has(output) ? "shared" : figure.has(output) ? "figure" : "engine"}-${group}`;
   };
 }
 
