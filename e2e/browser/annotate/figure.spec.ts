@@ -47,3 +47,10 @@ test("a client's new name goes into the first draft, but not into a reworded cap
   await expect(page.getByLabel("Heading")).toHaveValue("A overwrote an invoice");
   await expect(page.locator("[data-figure]")).toHaveAccessibleName(/- billing: holds it/);
 });
+
+test("at a lesson's still, the figure has as many failed writes as the caption", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("/?story=lost-site&scene=3");
+  await expect(page.locator("[data-scene]")).toContainText("182 have failed");
+  await expect(page.locator("[data-figure]")).toContainText(/180\sfailed.*2\sfailed, but applied/);
+});

@@ -36,10 +36,11 @@ export function StoryFigure() {
 function GrowingFigure({ figure, style }: { readonly figure: Figure; readonly style: DrawStyle }) {
   const [measure, room] = useRoom();
   const step = (figure.to - figure.from) / STEPS;
-  const until = useReplayState(({ at }) =>
+  // A still is drawn exactly, because its caption may count the writes.
+  const until = useReplayState(({ at, chapter }) =>
     Math.max(
       at - ((at - figure.from) % step),
-      ...[...figure.captions, { at: figure.to }].flatMap((one) => (one.at <= at ? one.at : [])),
+      ...[...chapter.scenes.map(({ stillTime }) => stillTime), figure.to].filter((exact) => exact <= at),
     ),
   );
   const usual = Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, room.width * 16));
