@@ -180,7 +180,9 @@ describe("the first draft", () => {
   it("does not say that a lock was kept before its TTL could have run out", async () => {
     const summaryAt = async (end: number) =>
       (await figureOfRun(await scriptedRun(`run; at 0.5; crash n2; at ${end}`))).figure.captions.at(-1)?.text;
-    expect(plain((await summaryAt(2)) ?? "")).toBe("The run ends 1.5 s after the fault, so more may follow.");
+    expect(plain((await summaryAt(2)) ?? "")).toBe(
+      "The run ends 1.5 s after the last fault, so a later cost would not show.",
+    );
     expect(await summaryAt(20)).toContain("A kept the lock.");
   });
 
@@ -220,7 +222,7 @@ describe("the first draft", () => {
   it("gives no all-clear while writes are under way", async () => {
     const { figure } = await figureOfRun(await scriptedRun(`${WRITER}; at 4; slow-disk n2 4; at 8`));
     expect(textAlternative(figure, "en")).not.toContain("No write failed");
-    expect(figure.main.summary).toContain("more may follow");
+    expect(figure.main.summary).toContain("a later cost would not show");
   });
 
   it("gives Redlock its TTL, and no timers of Raft", async () => {

@@ -225,8 +225,8 @@ export function earlyEnd({ faults }: Episode, subject: Subject): Localized | fal
   const [en, zh] = duration(after);
   return (
     after < settlingTimeOf(subject) && [
-      `The run ends ${en} after the fault, so more may follow.`,
-      `运行在故障后 ${zh}就结束了，之后可能还有代价。`,
+      `The run ends ${en} after the last fault, so a later cost would not show.`,
+      `运行在最后一次故障后 ${zh}就结束了，更晚的代价不会显示。`,
     ]
   );
 }

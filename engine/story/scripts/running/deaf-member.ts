@@ -76,8 +76,8 @@ export const DEAF_MEMBER: ScriptedStory = {
         },
         title: ["The repair deposes the leader.", "修复让领导者下了台。"],
         text: [
-          "Until now, n2 has ignored n3. But n3 can hear a heartbeat again, and answers it with term 14. So n2 steps down.",
-          "此前 n2 一直忽略 n3。但 n3 又能收到心跳了，并用任期 14 应答。于是 n2 退位。",
+          "A working leader ignores requests for votes. But n3 can hear a heartbeat again, and answers it with term 14. So n2 steps down.",
+          "正常工作的领导者会忽略投票请求。但 n3 又能收到心跳了，并用任期 14 应答。于是 n2 退位。",
         ],
         claims: [all(CONNECTED, { is: "follows", who: N2, term: 14 }), always(any(CONNECTED, FIRST_LEADER))],
         ...MEMBERS,
@@ -91,6 +91,8 @@ export const DEAF_MEMBER: ScriptedStory = {
         ],
         claims: [all({ is: "leads", who: N2 }, cost({ stalledFor: 1.8, elections: 1 })), always(CONNECTED)],
         ...FIGURE,
+        still: 27,
+        until: 27,
       },
       {
         ...cureChapter(["Turn PreVote on", "开启 PreVote"], ["etcd’s default since 3.5", "etcd 从 3.5 起默认开启"]),

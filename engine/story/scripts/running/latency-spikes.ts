@@ -80,8 +80,8 @@ export const LATENCY_SPIKES: ScriptedStory = {
         },
         title: ["n2 steps down.", "n2 退位了。"],
         text: [
-          "Its followers’ answers are later than the election timeout, so it takes itself for cut off. Votes are just as late.",
-          "跟随者的应答比选举超时还晚，于是它以为自己被隔离了。选票同样来得太晚。",
+          "A heartbeat’s round trip now exceeds the election timeout, so n2 takes itself for cut off. Votes are just as late.",
+          "心跳的往返时间超过了选举超时，于是 n2 以为自己被隔离了。选票同样来得太晚。",
         ],
         claims: [{ is: "follows", who: N2, term: 1 }, always(all(ALL_UP, CONNECTED))],
         ...MEMBERS,

@@ -47,7 +47,7 @@ export const LOST_SITE: ScriptedStory = {
         when: { is: "asks" },
         title: ["The other site cannot elect a leader.", "另一个站点选不出领导者。"],
         text: [
-          "It has 2 members, and a majority is 3. However you divide members between two sites, losing one of them stops the cluster.",
+          "It has 2 members, and a majority is 3. With two sites, there is always one whose loss stops the cluster.",
           "它有 2 个成员，而多数派是 3 个。无论怎样把成员分到两个站点，总有一个站点的失联会让集群停摆。",
         ],
         claims: [always(all(LEADERLESS, STALLED, not(QUORUM), { is: "voters", count: 5, up: 2, needs: 3 }))],
@@ -63,14 +63,16 @@ export const LOST_SITE: ScriptedStory = {
         ],
         claims: [all(leads(N2), cost({ stalledFor: 20.1, failed: 182 }))],
         ...FIGURE,
+        still: 25,
+        until: 25,
       },
       {
         ...cureChapter(["Add a third site", "增加第三个站点"], ["No site has a majority", "没有哪个站点占多数"]),
         when: 0.5,
         title: ["With a third site, a majority remains.", "有了第三个站点，多数派还在。"],
         text: [
-          "The same site is lost, but it now has fewer members. 3 of 5 are up, and n5 goes on committing.",
-          "同一个站点失联，但它现在的成员更少。5 个成员中有 3 个在运行，n5 继续提交。",
+          "The same site is lost, but 3 of 5 members are up. The leader, n5, is now in the third site, so not even an election is needed.",
+          "同一个站点失联，但 5 个成员中还有 3 个在运行。领导者 n5 现在位于第三个站点，所以连选举都不需要。",
         ],
         claims: [{ is: "voters", count: 5, up: 3 }, always(all(leads(N5), not(STALLED)))],
         ...MEMBERS,
@@ -98,8 +100,8 @@ export const LOST_SITE: ScriptedStory = {
         },
         title: ["The client keeps calling the lost members.", "客户端还在调用失联的成员。"],
         text: [
-          "Those calls wait for their 5 s deadline, and 81 fail. The client must detect the silence itself, with keepalive pings.",
-          "这些调用要等到 5 秒的期限，共有 81 次失败。客户端必须自己用 keepalive 探测来发现沉默。",
+          "Those calls wait for up to 5 s, and 81 fail. The client must detect the silence itself, with keepalive pings.",
+          "这些调用最多要等 5 秒，共有 81 次失败。客户端必须自己用 keepalive 探测来发现沉默。",
         ],
         claims: [STILL_FAIL, always(all(leads(N5), not(STALLED)))],
         ...FIGURE,

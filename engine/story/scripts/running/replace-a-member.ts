@@ -64,6 +64,8 @@ export const REPLACE_A_MEMBER: ScriptedStory = {
         ],
         claims: [all(runs(N4), leads(N1), cost({ stalledFor: 20.6, failed: 157 }))],
         ...FIGURE,
+        still: 29,
+        until: 29,
       },
       {
         ...cureChapter(

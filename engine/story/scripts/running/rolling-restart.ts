@@ -85,7 +85,7 @@ export const ROLLING_RESTART: ScriptedStory = {
             },
           ],
         },
-        title: ["The followers forward them to a dead leader.", "跟随者把它们转发给已死的领导者。"],
+        title: ["Followers forward writes to a dead leader.", "跟随者把写入转发给已死的领导者。"],
         text: [
           "n3 is elected after a stall of 1.3 s, but those writes are gone. The client waits 5 s for each, and 13 fail.",
           "停滞 1.3 秒之后，n3 当选，但那些写入已经丢了。客户端每次都等满 5 秒，共有 13 次失败。",
@@ -102,8 +102,8 @@ export const ROLLING_RESTART: ScriptedStory = {
         when: 21,
         title: ["With SIGTERM, the leader hands over.", "收到 SIGTERM，领导者会移交。"],
         text: [
-          "n2 tells n1 to start an election at once, so no timer has to run out. It first waits for its open calls, so give it a long grace period.",
-          "n2 让 n1 立即发起选举，不必等定时器到期。它会先等未结束的调用，所以宽限期要留长一些。",
+          "n2 tells n1 to start an election at once, so no timer has to run out. n2 also waits for its open calls, so give it a long grace period.",
+          "n2 让 n1 立即发起选举，不必等定时器到期。n2 还会等待未结束的调用，所以宽限期要留长一些。",
         ],
         claims: [all(leads(N1), runs(N2)), all(down(N2), not(STALLED)), always(cost({ failed: 0 }))],
         ...MEMBERS,

@@ -76,8 +76,8 @@ export const SLOW_DISK: ScriptedStory = {
         },
         title: ["Writes sent to n2 keep failing.", "发给 n2 的写入持续失败。"],
         text: [
-          "n2 is still up, so the client still calls it, and gives up after 5 s. That happens to 50 writes.",
-          "n2 还在运行，所以客户端仍会调用它，并在 5 秒后放弃。这样的写入有 50 次。",
+          "n2 is still up, so the client still calls it, and gives up after 5 s. Its calls to the others succeed again.",
+          "n2 还在运行，所以客户端仍会调用它，并在 5 秒后放弃。对其他成员的调用又能成功了。",
         ],
         claims: [KEEP_FAILING, always(all(leads(N1), runs(N2), not(STALLED)))],
         ...FIGURE,
@@ -111,8 +111,8 @@ export const SLOW_DISK: ScriptedStory = {
         {
           title: ["61 failed writes, or 21.", "61 次写入失败，或者 21 次。"],
           text: [
-            "Both runs stall for 1.7 s. The election ends the stall, but only the cure ends the failures.",
-            "两次运行都停滞了 1.7 秒。选举结束了停滞，但只有对策才结束了失败。",
+            "Both runs stall for 1.7 s. The election ends the stall, but writes fail for as long as clients call the slow member.",
+            "两次运行都停滞了 1.7 秒。选举结束了停滞，但只要客户端还在调用慢成员，写入就会失败。",
           ],
         },
         cost({ failed: 61, stalledFor: 1.7 }),
