@@ -88,10 +88,10 @@ describe("a story's labels", () => {
 describe("a story", () => {
   it.each([
     ["raft", { start: 0.1 }, "at", "> 0"],
-    ["redlock", { show: "stack" }, "story.show", "lock | servers"],
-    ["redlock", { show: "stack", ...captioned({}) }, "story.show", "lock | servers"],
-    ["redlock", captioned({ show: "stack" }), "story.captions.0.show", "lock | servers"],
-    ["redlock", captioned({ show: "lock" }, { show: "stack" }), "story.captions.1.show", "lock | servers"],
+    ["redlock", { show: "stack" }, "story.show", "lock | servers | figure"],
+    ["redlock", { show: "stack", ...captioned({}) }, "story.show", "lock | servers | figure"],
+    ["redlock", captioned({ show: "stack" }), "story.captions.0.show", "lock | servers | figure"],
+    ["redlock", captioned({ show: "lock" }, { show: "stack" }), "story.captions.1.show", "lock | servers | figure"],
     ["raft", captioned({ show: "stack", highlight: "keys" }), "story.captions.0.highlight", "n1 | n2 | n3 | logs"],
     ["raft", captioned({}, { highlight: "keys" }), "story.captions.1.highlight", "n1 | n2 | n3 | logs"],
     [

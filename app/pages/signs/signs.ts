@@ -299,7 +299,7 @@ export const SIGNS: readonly Sign[] = [
     [SITE, SPIKES, DEAF, REPLACE],
     [
       "A call that requires a leader, such as a lease’s keep-alive, reached a member that knows none.",
-      "要求有领导者的调用（比如租约续期）到达了一个不知道领导者的成员。",
+      "要求有领导者的调用（比如续约）到达了一个不知道领导者的成员。",
     ],
   ),
   error(

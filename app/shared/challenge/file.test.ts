@@ -131,12 +131,13 @@ it("an answer cannot change the start, exceed the budget or use another action",
   expect(parseAnswer(challengesOf("fix").get("stop-in-time")!, "a program").ok).toBe(false);
 });
 
-it("the course has every challenge once, in both languages, and each chapter ends with one", () => {
+it("the course has every challenge once, in both languages, and each chapter but that on running etcd ends with one", () => {
   const course = courseOf(NARRATED_STORIES);
   expect(course.flatMap((step) => ("kind" in step ? step.id : []))).toEqual(
     [...CHALLENGE_FILES.keys()].map((id) => `challenge=${id}`),
   );
-  expect([...new Map(course.map((step) => [step.chapter, "kind" in step])).values()]).toEqual([true, true, true, true]);
+  const endings = Object.fromEntries(course.map((step) => [step.chapter, "kind" in step]));
+  expect(endings).toEqual({ raft: true, etcd: true, lock: true, today: true, running: false });
   for (const { title, task, lesson = ["", ""], goals, hints } of [
     ...challengesOf("break").values(),
     ...challengesOf("fix").values(),
