@@ -67,6 +67,10 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
     return await imageBlob(figureImage(drawStyleOf({ lang, theme }), made.figure), "png");
   };
   const name = fileNameOf(playback.info());
+  // A third row of actions would take height from the preview.
+  const figure = hasFault && (
+    <Button onClick={() => void save(`${name}-figure.png`, figurePng)}>{messages.figure}</Button>
+  );
   const action = (label: string, what: string, onClick: () => void) => (
     <button type="button" className={css["action"]} onClick={onClick}>
       <b>{label}</b> <small>{what}</small>
@@ -75,7 +79,10 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
   return (
     <>
       {isRefused ? (
-        <p role="alert">{link instanceof Error ? messages.failed(link.message) : messages.tooLarge}</p>
+        <>
+          <p role="alert">{link instanceof Error ? messages.failed(link.message) : messages.tooLarge}</p>
+          {figure}
+        </>
       ) : (
         <div className={css["link"]}>
           <input
@@ -89,13 +96,13 @@ function Ways({ onEmbed }: Pick<Props, "onEmbed">) {
           <Button look="solid" onClick={() => void copy().catch(() => stop(SHARE_MESSAGES[lang].noClipboard))}>
             {messages.copy}
           </Button>
+          {figure}
         </div>
       )}
       {action(messages.embed, messages.embedWhere, onEmbed)}
       {action(messages.present, messages.slides(playback.story.script.scenes.length), () =>
         leaveFor("present", editor),
       )}
-      {hasFault && action(messages.figure, messages.figureWhat, () => void save(`${name}-figure.png`, figurePng))}
       {action(
         messages.html,
         messages.htmlWhat,
